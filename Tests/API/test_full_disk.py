@@ -1,6 +1,7 @@
 """Deleting data on a full disk, which is a small tmpfs."""
 
 import contextlib
+import shutil
 import subprocess
 import tempfile
 import unittest
@@ -51,6 +52,14 @@ class FullDisk(unittest.TestCase):
                 total += file.stat().st_size
         return total
 
+    def report(self) -> str:
+        """What takes the space, and the end of the node's output."""
+        lines = [f"{shutil.disk_usage(self.disk).free} bytes are free, checkpoints have {self.checkpoint_bytes()}"]
+        for file in sorted(self.disk.rglob("*")):
+            with contextlib.suppress(FileNotFoundError):
+                lines.append(f"{file.stat().st_size:>11} {file.relative_to(self.disk)}")
+        return "\n".join([*lines, self.node.output()[-6000:]])
+
     def take_the_rest(self) -> None:
         with contextlib.suppress(OSError), (self.disk / "other").open("ab", buffering=0) as file:
             while True:
@@ -60,9 +69,9 @@ class FullDisk(unittest.TestCase):
         try:
             eventually(lambda: self.checkpoint_bytes() < 1 << 20 and submit(self.client, "kept-0", 1))
         except AssertionError:
-            self.fail(f"checkpoints have {self.checkpoint_bytes()} bytes\n{self.node.output()[-6000:]}")
+            self.fail(self.report())
         for seed in range(2, 5):
-            self.assertTrue(submit(self.client, "kept-0", seed), self.node.output()[-3000:])
+            self.assertTrue(submit(self.client, "kept-0", seed), self.report())
         self.assertGreater((self.node.data / "reserve").stat().st_size, 32 << 20)
         self.node.kill()
         self.start()

@@ -19,6 +19,7 @@ package protocol ReservableDisk: Sendable {
 /// Disk space set aside for deletions, which need a log record and two checkpoints before they free anything.
 ///
 /// Invariant: while a part of the reserve is in use, shards accept only deletions, so other writes can't consume it.
+/// Only after reclaiming may it shrink for them, to half at most.
 package final class DiskReserve: Sendable {
     private struct State {
         /// The size to restore. Nil unless the reserve is in use.
@@ -30,6 +31,8 @@ package final class DiskReserve: Sendable {
         var starvedSteps = 0
         /// Consecutive failed attempts to reclaim, and the steps to skip before the next one.
         var backoff = (failures: 0, steps: 0)
+        /// The fewest segments that the log has had since space was reclaimed. Nil once it has added one.
+        var reclaimedSegmentCount: Int?
     }
 
     /// Space left for SQLite and other small files.
@@ -96,6 +99,7 @@ package final class DiskReserve: Sendable {
             let failures = shards.isEmpty ? 0 : min(state.backoff.failures + 1, 8)
             state.backoff = (failures, 1 << failures)
             state.shrunk.formUnion(shards)
+            state.reclaimedSegmentCount = shards.isEmpty ? disk.segmentCount : nil
         }
     }
 
@@ -109,6 +113,7 @@ package final class DiskReserve: Sendable {
         disk.useWorkingSpace(false)
         state.withLock { state in
             guard state.deletionCount == 0 else { return }
+            leaveRoomForSegment(&state)
             if let owed = state.owedBytes {
                 grow(to: owed, leaving: Self.slack)
                 if disk.reservedBytes >= owed {
@@ -122,8 +127,26 @@ package final class DiskReserve: Sendable {
         }
     }
 
+    private func wantedBytes(total: Int) -> Int { min(2 * segmentBytes + (128 << 20), total / 3) }
+
+    /// Reclaiming can't free the log's last segment, however full it is, and the history may have taken a part of the
+    /// released space. A reserve that insisted on its former size could so block writes with nothing left to delete.
+    private func leaveRoomForSegment(_ state: inout State) {
+        guard let fewest = state.reclaimedSegmentCount else { return }
+        let count = disk.segmentCount
+        state.reclaimedSegmentCount = count > fewest ? nil : count
+        guard count <= fewest, isDiskFull, state.shrunk.isEmpty, let space = disk.space else { return }
+        let (held, room) = (disk.reservedBytes, segmentBytes + Self.slack)
+        // The next deletion needs a segment too.
+        let least = max(wantedBytes(total: space.total) / 2, room + Self.slack)
+        let size = max(held + space.free - room, least)
+        guard size < state.owedBytes ?? held else { return }
+        release(held - size, &state)
+        state.owedBytes = size
+    }
+
     private func adapt(free: Int, total: Int, _ state: inout State) {
-        let wanted = min(2 * segmentBytes + (128 << 20), total / 3)
+        let wanted = wantedBytes(total: total)
         // A disk with plenty of space needs no reserve yet.
         if free > 16 * wanted { disk.reserve(0) }
         if free < 8 * wanted, disk.reservedBytes < wanted {
@@ -133,7 +156,7 @@ package final class DiskReserve: Sendable {
         if free >= segmentBytes + Self.slack { isLogRefused.store(false, ordering: .relaxed) }
         let isShort = free < headroom + segmentBytes
         isLow.store(isShort, ordering: .relaxed)
-        if !isShort, !isInUse { state.shrunk = [] }
+        if !isShort, !isInUse { (state.shrunk, state.reclaimedSegmentCount) = ([], nil) }
         // Deleting a project starts in the control database, which needs a little space too.
         state.starvedSteps = free < Self.slack / 4 ? state.starvedSteps + 1 : 0
         if state.starvedSteps >= 3, disk.reservedBytes > max(wanted * 3 / 4, Self.slack) {

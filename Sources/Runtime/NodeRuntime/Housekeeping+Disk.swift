@@ -22,11 +22,14 @@ extension Housekeeping {
     /// False if a step failed.
     private func reclaim(_ shrunk: Set<ShardID>, using reserve: DiskReserve) async -> Bool {
         environment.logger.notice("the disk is full: reclaiming the space of deleted data")
+        var isDone = true
         // The log keeps every segment that has a shard's last record.
-        for shard in shards { await shard.moveToEndOfLog() }
+        for shard in shards {
+            let isMoved = await shard.moveToEndOfLog()
+            isDone = isDone && isMoved
+        }
         try? await environment.threads.runIfActive { reserve.releaseAll() }
         for shard in shards where shrunk.contains(shard.id) { await shard.removeUnfinishedCheckpoint() }
-        var isDone = true
         // The other shards' checkpoints may need the space that these free.
         for isShrunk in [true, false] {
             for shard in shards where shrunk.contains(shard.id) == isShrunk {
@@ -43,11 +46,12 @@ extension Housekeeping {
 }
 
 extension ShardActor {
-    fileprivate func moveToEndOfLog() async {
-        guard (try? await awaitRetryOfDisk()) != nil, tail.number > 0, state.isSteady else { return }
+    fileprivate func moveToEndOfLog() async -> Bool {
+        guard (try? await awaitRetryOfDisk()) != nil, state.isSteady else { return false }
+        guard tail.number > 0 else { return true }
         appendLease()
         // The shard handles a failed append itself.
-        _ = try? await durable(commits.open)
+        return (try? await durable(commits.open)) != nil
     }
 
     /// A reload removes the pieces of an unfinished checkpoint, but the last one may have had no room to do so.
@@ -77,6 +81,6 @@ extension ShardActor {
             while isTakingCheckpoint, (try? await environment.clock.sleep(for: .milliseconds(50))) != nil {}
             guard await takeCheckpoint() else { return false }
         }
-        return true
+        return unusedPieces.isEmpty
     }
 }

@@ -5,8 +5,8 @@ import unittest
 from first_day.day import Day
 from first_day.service import service
 from first_day.user import User
-from pages import FIRST_VIEW_BYTES, FIRST_VIEW_REQUESTS, each_look, flaws, launch, unreachable
-from playwright.sync_api import sync_playwright
+from pages import FIRST_VIEW_BYTES, FIRST_VIEW_REQUESTS, each_look, flaws, keep_axe, launch, unreachable
+from playwright.sync_api import Page, sync_playwright
 from twin.servers import Cluster, Standalone
 
 SIZES = "['navigation', 'resource'].flatMap(type => performance.getEntriesByType(type))" \
@@ -17,6 +17,10 @@ AUDITED_ELSEWHERE = {"first-leaderboard", "first-score", "ranking", "struck", "s
 
 class Auditor(User):
     """Holds each page to the dashboard's limits for accessibility, phones and size."""
+
+    def __init__(self, page: Page) -> None:
+        super().__init__(page)
+        keep_axe(page)
 
     def see(self, name: str, caption: str = "") -> None:
         if name in AUDITED_ELSEWHERE:

@@ -5,7 +5,7 @@ import socket
 from contextlib import ExitStack
 
 from pages import launch
-from playwright.sync_api import FrameLocator, Page, sync_playwright
+from playwright.sync_api import Browser, FrameLocator, Page, sync_playwright
 from ports import free_port
 from stage import PATIENCE, REPOSITORY, SUM, Child, Stage, eventually, run
 
@@ -21,6 +21,13 @@ Views = list[Page | FrameLocator]
 
 
 class OpenPages(Stage):
+    browser: Browser
+
+    @classmethod
+    def setUpClass(cls) -> None:
+        super().setUpClass()
+        cls.browser = cls.enterClassContext(launch(cls.enterClassContext(sync_playwright())))
+
     def setUp(self) -> None:
         super().setUp()
         self.ports = [free_port() for _ in range(3)]
@@ -29,7 +36,7 @@ class OpenPages(Stage):
             "-out", "fullchain.pem", "-keyout", "privkey.pem", cwd=self.folder)
         self.running = self.enterContext(ExitStack())
         self.restart_nginx()
-        self.context = launch(self.enterContext(sync_playwright())).new_context(ignore_https_errors=True, reduced_motion="reduce")
+        self.context = self.enterContext(self.browser.new_context(ignore_https_errors=True, reduced_motion="reduce"))
         self.context.set_default_timeout(1000 * PATIENCE)
         self.context.add_init_script(HASTE)
         errors: list[str] = []

@@ -1,14 +1,21 @@
 """The definition editor and a player's page in a browser."""
 
 from pages import each_look, flaws, launch
-from playwright.sync_api import Page, Route, expect, sync_playwright
+from playwright.sync_api import Browser, Page, Route, expect, sync_playwright
 from stage import PATIENCE, Stage, eventually
 
 
 class ProducerPages(Stage):
+    browser: Browser
+
+    @classmethod
+    def setUpClass(cls) -> None:
+        super().setUpClass()
+        cls.browser = cls.enterClassContext(launch(cls.enterClassContext(sync_playwright())))
+
     def open(self, path: str, *, scripts: bool = True) -> Page:
-        browser = self.enterContext(launch(self.enterContext(sync_playwright())))
-        page, errors = browser.new_page(java_script_enabled=scripts, base_url=self.admin), []
+        context = self.enterContext(self.browser.new_context(java_script_enabled=scripts, base_url=self.admin))
+        page, errors = context.new_page(), []
         page.on("pageerror", lambda error: errors.append(str(error)))
         self.addCleanup(self.assertEqual, errors, [])
         expect.set_options(timeout=PATIENCE * 1000)

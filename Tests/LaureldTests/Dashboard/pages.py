@@ -6,6 +6,7 @@
 Prints what is wrong, and fails if anything is. The page `/p/default/leaderboards/race` must have the player `cheat` on it.
 """
 
+import asyncio
 import re
 import sys
 from collections.abc import Iterator
@@ -28,6 +29,14 @@ LOOKS: list[dict[str, Any]] = [
 ]
 # Each page loads axe anew and is gone before optimising it pays off.
 V8_FLAGS = "--max-optimized-bytecode-size=0,--no-maglev,--min-semi-space-size=32,--single-threaded-gc"
+DISABLED_FEATURES = [
+    # It replaces the frame, its compositor and its debugger session at each navigation.
+    "RenderDocument",
+    # Chromium reads only the last such list, so this one repeats Playwright's, for the version in requirements.txt.
+    "AimEnabled", "AvoidCorsURLLoaderRestartOnRedirect", "AvoidUnnecessaryBeforeUnloadCheckSync", "DestroyProfileOnBrowserClose",
+    "HttpsFirstBalancedModeAutoEnable", "HttpsUpgrades", "LensOverlay", "MediaRouter", "NetworkTimeServiceQuerying", "OptimizationHints",
+    "PaintHolding", "PreconnectToSearch", "SuppressFullscreenFromUnfocusedView", "ThirdPartyStoragePartitioning",
+]
 # Like axe's memoizer, this one compares the declared parameters, but it looks them up without a linear search.
 MEMOIZE = """(compute => {
     const root = new Map(), result = Symbol(), count = compute.length
@@ -112,7 +121,8 @@ class Visitor:
 
 def launch(tools: Playwright) -> Browser:
     """Chromium's headless shell renders as the full browser does, in less than half of the processor time."""
-    flags = ["--no-sandbox", "--disable-gpu", "--in-process-gpu", f"--js-flags={V8_FLAGS}"]
+    flags = ["--no-sandbox", "--disable-gpu", "--in-process-gpu", f"--js-flags={V8_FLAGS}",
+             f"--disable-features={','.join(DISABLED_FEATURES)}"]
     return tools.chromium.launch(executable_path="/usr/bin/chromium-headless-shell", args=flags)
 
 
@@ -132,9 +142,14 @@ def each_look(page: Page) -> Iterator[dict[str, Any]]:
         yield look
 
 
+def keep_axe(page: Page) -> None:
+    """Sends and compiles axe once for all later pages of this tab. It still runs only when `barriers` asks for it."""
+    page.add_init_script(f"window.loadAxe = function () {{{faster_axe()}}}")
+
+
 def barriers(page: Page) -> list[str]:
     """What somebody can't perceive or use."""
-    if page.evaluate("!window.axe"):
+    if page.evaluate("() => { if (!window.axe) window.loadAxe?.(); return !window.axe }"):
         page.evaluate(faster_axe())
     found = page.evaluate("async runOnly => (await axe.run({ runOnly, resultTypes: ['violations'] })).violations", RULES)
     return [f"{rule['id']}: {node['html'][:200]}" for rule in found for node in rule["nodes"]]
@@ -148,6 +163,20 @@ def flaws(page: Page) -> list[str]:
     return [*found, f"{excess} pixels too wide"] if excess > 0 else found
 
 
+def press_tab(page: Page, count: int) -> None:
+    """Sends the keys without waiting for each, which would paint a frame per key. Only Playwright's asynchronous core can do that."""
+    async def press_all() -> None:
+        await asyncio.gather(*(page.keyboard._impl_obj.down("Tab") for _ in range(count)))
+
+    if len(page.frames) == 1:
+        page._sync(press_all())
+    else:
+        # A key could overtake the focus on its way to another frame's process.
+        for _ in range(count):
+            page.keyboard.down("Tab")
+    page.keyboard.up("Tab")
+
+
 def unreachable(page: Page) -> int:
     """The number of controls that the tab key doesn't reach."""
     count = """() => [...document.querySelectorAll('a[href], button, input:enabled, select:enabled, summary, [tabindex="0"]')]
@@ -157,9 +186,7 @@ def unreachable(page: Page) -> int:
     page.evaluate("window.reached = new Set(); addEventListener('focusin', event => reached.add(event.target))")
     # A date or a time has a stop for each of its parts.
     parts = 8 * page.locator("input[type^=date]:visible, input[type=time]:visible").count()
-    for _ in range(wanted + parts + 5):
-        page.keyboard.down("Tab")
-    page.keyboard.up("Tab")
+    press_tab(page, wanted + parts + 5)
     return max(0, wanted - int(page.evaluate("reached.size")))
 
 
@@ -182,6 +209,7 @@ def audit(visitor: Visitor, page: Page, name: str) -> None:
 def accessibility(visitor: Visitor, paths: list[str]) -> None:
     """No page has a flaw in any look, and the tab key reaches all its controls."""
     with visitor.page() as page:
+        keep_axe(page)
         for path in paths:
             visitor.open(page, path)
             audit(visitor, page, path)

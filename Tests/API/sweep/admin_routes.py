@@ -7,7 +7,7 @@ from typing import Any
 
 import yaml
 from described.description import Operation, operations
-from described.requests import Request
+from described.messages import Request
 from stage import REPOSITORY, Document, eventually, token
 
 from sweep.arguments import Arguments

@@ -7,7 +7,7 @@ import socket
 from dataclasses import dataclass
 from typing import Any
 
-from described.requests import Request
+from described.messages import Request
 from stage import PATIENCE
 from twin.client import Client
 

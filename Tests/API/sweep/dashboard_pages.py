@@ -136,7 +136,8 @@ class DashboardPages:
         return Form("GET", f"{self.home}/leaderboards/all-hidden/result", {"window": "weekly", "season": season})
 
     def board_of(self, form: Form) -> Board | None:
-        return next((board for board in self.boards if board.id in form.path.split("/")[4:]), None)
+        segments = form.path.split("/")[4:]
+        return next((board for board in self.boards if board.id in segments), None)
 
     def share(self, items: list[str], form: Form) -> list[str]:
         board = self.board_of(form)

@@ -1,6 +1,7 @@
 """The dashboard's pages, form targets, actions and query parameters, read from its sources."""
 
 import re
+from functools import lru_cache
 
 from stage import REPOSITORY
 
@@ -22,4 +23,9 @@ PARAMETERS = sorted(set(re.findall(r'query(?:\[|\.\w+\()"(\w+)"', CODE)) | {"use
 
 def route_of(path: str, table: list[str]) -> str:
     """The route that matches a path of a project, or else the path itself."""
+    return first_match(path, tuple(table))
+
+
+@lru_cache(4096)
+def first_match(path: str, table: tuple[str, ...]) -> str:
     return next((f"/p/*{route}" for route in table if re.fullmatch(f"/p/*{route}".replace("*", "[^/]+"), path)), path)

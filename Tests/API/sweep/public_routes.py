@@ -3,7 +3,7 @@
 import json
 
 from described.description import OPERATIONS, Operation
-from described.requests import Request
+from described.messages import Request
 from guests import LOST_GUEST, id_token
 from stage import Document, eventually
 

@@ -22,6 +22,8 @@ PIP = [sys.executable, "-m", "pip", "install", "--no-index", "--no-build-isolati
 MCS = ["mcs", "-warnaserror", "-warn:4"]
 UNITY = ["-define:UNITY_5_3_OR_NEWER", "-r:UnityEngine.dll"]
 MONO_LIBRARIES = ["Mono.Security", "System", "System.Configuration", "System.Net.Http"]
+# Shared by the suites that run C#.
+MONO_CACHE = REPOSITORY / ".build-clients/mono"
 # Otherwise each process optimises the WebAssembly of its HTTP parser.
 NODE = ["node", "--liftoff-only"]
 WORK = Path(tempfile.mkdtemp(prefix="laurel-sdks-"))
@@ -38,9 +40,9 @@ EXAMPLE_LOOPS = {
     "python": ('for example in __import__("sys").stdin:\n%s print("%s")\n', " if int(example) == %d:\n%s\n"),
     "csharp": ('for (string example; (example = Console.ReadLine()) != null;) {\n%sConsole.WriteLine("%s");\n}\n',
                'if (example == "%d") {\n%s\n}\n'),
-    # One function with all of them would compile more slowly.
-    "swift": ('while let example = readLine() {\n%sprint("%s")\n}\n',
-              'if example == "%d" {\n@MainActor func run() async throws {\n%s\n}\ntry await run()\n}\n'),
+    # A function's compile time grows with the square of its number of `await`s, so the loop has only one.
+    "swift": ('while let example = readLine() {\nvar chosen: (@MainActor () async throws -> Void)?\n%stry await chosen!()\nprint("%s")\n}',
+              'if example == "%d" {\n@MainActor func run() async throws {\n%s\n}\nchosen = run\n}\n'),
 }
 DRIVER_OPTIONS = {"delay": 2, "poll": 100, "timeout": PATIENCE * 1000, "deadline": PATIENCE * 1000, "automatic": False}
 # Their runtimes take longer to start than most cases take to run, so their drivers support `renew`.
@@ -61,15 +63,20 @@ def publish(origin: Path, version: str) -> None:
     run("git", "clone", "--bare", "--single-branch", "--no-tags", REPOSITORY, origin)
     git("update-ref", "HEAD", git("commit-tree", "-m", version, "HEAD^{tree}"))
     git("tag", version)
-    git("gc", "--prune=now")
+    git("repack", "-a", "-d", "--window=0", "--no-write-bitmap-index")
 
 
 @cache
 def mono() -> Command:
     """Compiles the libraries ahead of time. A process that makes only a few requests would spend half of its time in the JIT compiler."""
+    MONO_CACHE.mkdir(parents=True, exist_ok=True)
     for name in MONO_LIBRARIES:
-        run("mono", f"--aot=nodebug,outfile={WORK}/{name}.dll.so", f"/usr/lib/mono/4.5/{name}.dll", cwd=WORK)
-    return ["mono", f"--aot-path={WORK}"]
+        if not (compiled := MONO_CACHE / f"{name}.dll.so").exists():
+            # Another suite must never load half a file.
+            draft = MONO_CACHE / WORK.name
+            run("mono", f"--aot=nodebug,outfile={draft}", f"/usr/lib/mono/4.5/{name}.dll", cwd=WORK)
+            draft.replace(compiled)
+    return ["mono", f"--aot-path={MONO_CACHE}"]
 
 
 def compile_runtime(folder: Path, sdk: Path, *flags: str) -> None:

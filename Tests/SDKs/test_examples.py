@@ -243,7 +243,7 @@ class Packages(Stage):
         (folder / "typed.mts").write_text(
             "import { Laurel } from 'laurel-client'\n// @ts-expect-error\nnew Laurel({ url: '' }).leaderboard('a').top({ limti: 1 })\n")
         (folder / "tsconfig.json").write_text('{"compilerOptions": {"strict": true, "module": "node16", "target": "es2022", "types": []}}')
-        run("tsc", "--noEmit", cwd=folder)
+        run("tsc", "--noEmit", "--skipDefaultLibCheck", cwd=folder)
 
     def test_node_makes_many_calls_at_once_without_a_warning_and_can_abort_them(self) -> None:
         self.create("race", SUM)

@@ -12,11 +12,12 @@ import threading
 import time
 from concurrent.futures import Future
 from contextlib import ExitStack, suppress
+from functools import cache
 from pathlib import Path
 from string import Template
 
 from credentials import ConcurrentSignIn, InsecureHTTP, TokenMaking
-from languages import DRIVERS, RENEWABLE, Driver
+from languages import DRIVERS, RENEWABLE, WORK, Driver
 from levels_and_friends import Friends, LevelManagement
 from proxy import Proxy, Seen
 from results import Moderation, Results
@@ -25,6 +26,20 @@ from stage import PATIENCE, REPOSITORY, SECRET, SUM, Document, eventually, run, 
 CASES = json.loads((REPOSITORY / "sdks/cases.json").read_text())["cases"]
 LOGIN_SECRET = f"login-{SECRET}"
 LOGIN_KEY = {"id": "k", "algorithm": "HS256", "material": base64.b64encode(LOGIN_SECRET.encode()).decode()}
+
+
+@cache
+def clock_library() -> Path:
+    run("cc", "-shared", "-fPIC", "-o", WORK / "clock.so", DRIVERS / "clock.c")
+    return WORK / "clock.so"
+
+
+@cache
+def certificate_and_key() -> tuple[Path, Path]:
+    certificate, key = WORK / "certificate", WORK / "key"
+    run("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=test", "-out", certificate, "-keyout", key,
+        "-addext", "subjectAltName=IP:127.0.0.1")
+    return certificate, key
 
 
 class Rules(Results):
@@ -95,8 +110,7 @@ class Rules(Results):
     def with_own_clock(self) -> dict[str, str]:
         """The environment of a driver whose clock is ahead by the seconds in a file."""
         (self.folder / "skew").write_bytes(bytes(8))
-        run("cc", "-shared", "-fPIC", "-o", self.folder / "clock.so", DRIVERS / "clock.c")
-        return os.environ | {"LD_PRELOAD": str(self.folder / "clock.so"), "TENFOLD_CLOCK": str(self.folder / "skew")}
+        return os.environ | {"LD_PRELOAD": str(clock_library()), "TENFOLD_CLOCK": str(self.folder / "skew")}
 
     def with_kept(self, document: Document) -> Document:
         return dict(json.loads(Template(json.dumps(document)).substitute(self.kept)))
@@ -215,9 +229,7 @@ class Rules(Results):
             self.assertIn("answer", driver.call("request", method="POST", path="/v1/scores/atomic", body={"updates": updates}))
 
     def test_an_unknown_certificate_gets_no_key(self) -> None:
-        certificate, key = self.folder / "certificate", self.folder / "key"
-        run("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=test", "-out", certificate, "-keyout", key,
-            "-addext", "subjectAltName=IP:127.0.0.1")
+        certificate, key = certificate_and_key()
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
         context.load_cert_chain(certificate, key)
         self.proxy = Proxy(self.port, context)

@@ -7,7 +7,7 @@ import json
 import time
 from collections.abc import Callable, Iterator
 
-from described.requests import Request
+from described.messages import Request
 from players import SIGNER
 from stage import SECRET, eventually
 from sweep.clients import HTTPClient, RedisClient, Response, bearer

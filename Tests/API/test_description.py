@@ -9,8 +9,9 @@ import random
 import unittest
 from http.client import HTTPException
 
-from described.checker import Answer, gaps
+from described.checker import gaps
 from described.description import OPERATIONS, Operation
+from described.messages import Answer
 from described.requests import Manner, Requests
 from described.values import Values
 from described.world import World

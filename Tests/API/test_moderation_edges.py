@@ -5,7 +5,7 @@ import json
 import sqlite3
 from typing import Any
 
-from described.requests import Request
+from described.messages import Request
 from stage import PATIENCE, SUM, Document, eventually
 from sweep.clients import HTTPClient
 from sweep.html_forms import Form

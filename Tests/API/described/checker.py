@@ -3,16 +3,15 @@
 The schemas of answers allow more members, so that old clients work with new servers. Today's server must have none.
 """
 
-import json
 import re
 from collections.abc import Iterator
-from dataclasses import dataclass
 from typing import Any
 
 import jsonschema
 from stage import Document
 
 from described.description import API, STATUSES, Operation, parts, properties
+from described.messages import Answer
 
 FORMATS = jsonschema.FormatChecker(["date"])
 FORMATS.checks("date-time")(lambda value: not isinstance(value, str) or re.fullmatch(r"\d{4}(-\d\d){2}T\d\d(:\d\d){2}(\.\d{3})?Z", value))
@@ -30,21 +29,6 @@ def check_reference(validator: Any, reference: str, value: object, schema: Docum
 
 
 VALIDATOR = jsonschema.validators.extend(jsonschema.Draft202012Validator, {"$ref": check_reference})(API, format_checker=FORMATS)
-
-
-@dataclass
-class Answer:
-    status: int
-    kind: str  # The content type without its parameters; empty if there is none.
-    body: bytes
-
-    def documents(self) -> list[Any]:
-        """The JSON in it."""
-        def refuse(word: str) -> None:
-            raise ValueError(f"{word} isn't JSON")
-
-        texts = self.body.splitlines() if self.kind.endswith("ndjson") else [self.body] if self.kind.endswith("json") else []
-        return [json.loads(text.decode(), parse_constant=refuse) for text in texts]
 
 
 def gaps(operation: Operation, answer: Answer) -> Iterator[str]:

@@ -1,17 +1,14 @@
 """Random requests for an operation."""
 
-import contextlib
-import http.client
 import json
-from dataclasses import dataclass
 from enum import Enum, auto
 from typing import Any
 from urllib.parse import quote
 
-from stage import PATIENCE, Document
+from stage import Document
 
-from described.checker import Answer
 from described.description import API, Operation
+from described.messages import Request
 from described.values import Values
 
 
@@ -19,21 +16,6 @@ class Manner(Enum):
     VALID = auto()
     BORDERLINE = auto()
     WRONG = auto()
-
-
-@dataclass
-class Request:
-    method: str
-    target: str
-    headers: dict[str, str]
-    body: bytes | None
-
-    def send(self, port: int) -> Answer:
-        with contextlib.closing(http.client.HTTPConnection("127.0.0.1", port, timeout=PATIENCE)) as node:
-            node.request(self.method, self.target, self.body, self.headers)
-            with node.getresponse() as response:
-                kind = response.headers.get("Content-Type", "").partition(";")[0]
-                return Answer(response.status, kind, b"" if kind == "text/event-stream" else response.read())
 
 
 def text(value: Any) -> str:

@@ -9,8 +9,7 @@ from urllib.parse import quote
 from guests import LOST_GUEST, SIGN_IN, id_token
 from stage import PATIENCE, SECRET, Document, Stage, eventually, token
 
-from described.checker import Answer
-from described.requests import Request
+from described.messages import Answer, Request
 
 USERS = ["ann", "bob", "é名/😀", "nobody"]
 WEEKLY = {"name": "weekly", "every": "week"}

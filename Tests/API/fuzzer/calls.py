@@ -12,7 +12,8 @@ from urllib.parse import quote
 
 from described import description
 from described.description import Operation
-from described.requests import Request, escaped, text
+from described.messages import Request
+from described.requests import escaped, text
 from stage import Document
 from sweep import admin_routes, public_routes
 

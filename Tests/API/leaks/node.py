@@ -14,7 +14,7 @@ from collections import Counter
 from http.server import HTTPServer
 from pathlib import Path
 
-from described.requests import Request
+from described.messages import Request
 from laureld import PATIENCE, SMALL_SEGMENTS, Laureld, on_free_ports
 from sweep.clients import HTTPClient, RedisClient, Response
 from sweep.listeners import Listeners, Receiver

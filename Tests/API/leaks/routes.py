@@ -10,7 +10,7 @@ from typing import Any, cast
 
 from described.description import OPERATIONS as PUBLIC
 from described.description import Operation, parts
-from described.requests import Request
+from described.messages import Request
 from guests import id_token
 from stage import Document
 from sweep.admin_routes import OPERATIONS as ADMIN

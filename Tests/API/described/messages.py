@@ -1,0 +1,39 @@
+"""A request and its answer. Many suites need only these, so this file imports neither the description nor its validator."""
+
+import contextlib
+import http.client
+import json
+from dataclasses import dataclass
+from typing import Any
+
+from stage import PATIENCE
+
+
+@dataclass
+class Answer:
+    status: int
+    kind: str  # The content type without its parameters; empty if there is none.
+    body: bytes
+
+    def documents(self) -> list[Any]:
+        """The JSON in it."""
+        def refuse(word: str) -> None:
+            raise ValueError(f"{word} isn't JSON")
+
+        texts = self.body.splitlines() if self.kind.endswith("ndjson") else [self.body] if self.kind.endswith("json") else []
+        return [json.loads(text.decode(), parse_constant=refuse) for text in texts]
+
+
+@dataclass
+class Request:
+    method: str
+    target: str
+    headers: dict[str, str]
+    body: bytes | None
+
+    def send(self, port: int) -> Answer:
+        with contextlib.closing(http.client.HTTPConnection("127.0.0.1", port, timeout=PATIENCE)) as node:
+            node.request(self.method, self.target, self.body, self.headers)
+            with node.getresponse() as response:
+                kind = response.headers.get("Content-Type", "").partition(";")[0]
+                return Answer(response.status, kind, b"" if kind == "text/event-stream" else response.read())

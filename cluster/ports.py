@@ -15,7 +15,8 @@ def free_port(offsets: Sequence[int] = (0,)) -> int:
 
     They are below those that the kernel uses for outgoing connections, which could be taken before the server starts.
     """
-    for first in random.SystemRandom().sample(range(10_240, 32_768 - max(offsets)), 4096):
+    for _ in range(4096):
+        first = random.SystemRandom().randrange(10_240, 32_768 - max(offsets))
         with contextlib.suppress(OSError), contextlib.ExitStack() as stack:
             names = [stack.enter_context(socket.socket(socket.AF_UNIX)) for _ in offsets]
             for name, offset in zip(names, offsets):

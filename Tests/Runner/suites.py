@@ -58,10 +58,11 @@ def swift_suites(build: Path, is_chosen: Choice) -> Iterator[Suite]:
 
 def python_suites(target: str, folder: Path, is_chosen: Choice) -> Iterator[Suite]:
     """One for each file. The SDKs' files are one suite, which packs and compiles the SDKs once."""
-    program = [sys.executable, "-B", str(HERE / "unittest_events.py"), target]
+    program = [sys.executable, str(HERE / "unittest_events.py"), target]
     # Nodes inherit the environment, and would take such variables for their settings.
     environment = {name: value for name, value in os.environ.items() if not name.startswith("LAUREL_")}
     environment["PYTHONPATH"] = ":".join(str(ROOT / path) for path in [str(folder), *PYTHON_PATH])
-    listing = subprocess.check_output(program, text=True, cwd=folder, env=environment)
+    # The listing imports every file. It keeps their bytecode, so that no suite compiles them again.
+    listing = subprocess.check_output(program, text=True, cwd=folder, env=environment | {"PYTHONDONTWRITEBYTECODE": ""})
     for name, tests, _ in grouped(listing, is_chosen, r"SDKTests|\w+\.\w+"):
         yield Suite(name, tests, [*program, *tests], folder, environment)

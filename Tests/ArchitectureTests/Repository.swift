@@ -49,7 +49,7 @@ struct Repository {
 
     /// What lies in a working copy without being part of the package.
     private static func isForeign(_ name: String) -> Bool {
-        name == ".git" || name == ".swiftpm" || name == "laurel-data" || name.hasPrefix(".build")
+        [".git", ".swiftpm", "laurel-data", "__pycache__"].contains(name) || name.hasPrefix(".build")
     }
 }
 

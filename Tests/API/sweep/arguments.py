@@ -6,7 +6,8 @@ from collections.abc import Iterator
 from typing import Any
 
 from described.description import Operation, parts, properties
-from described.requests import Request, Requests
+from described.messages import Request
+from described.requests import Requests
 from described.values import Values
 from described.world import WORDS
 from stage import Document

@@ -298,9 +298,14 @@ struct OwnerFaultTests {
         let members = [place.member(1), place.member(2), place.member(3)]
         let keys = LeaderboardKey.spread(over: 4)
         try await place.run(members[0], members[1], members[2]) {
-            for key in keys { try await place.pass { await members.owner(of: key) != nil } }
+            for key in keys {
+                try await place.pass { await members.owner(of: key) != nil }
+                _ = try await members.owner(of: key)!.node.create(key, .points())
+            }
             await place.pass(.seconds(10))
             let claims = try await place.scan().claimCount
+            // An idle owner has no lease, so its shard could be claimed the moment that it seems gone.
+            for key in keys { try await members.owner(of: key)!.node.add("ann", to: key) }
             // All nodes reach the log. The third hears of no other, and no other of it.
             members[0].membership.believe(alive: [1, 2])
             members[1].membership.believe(alive: [1, 2])
@@ -314,6 +319,7 @@ struct OwnerFaultTests {
             // No node claims a shard while it sees the owner write.
             let during = try await place.scan()
             #expect(during.claimCount == claims && during.problems == [])
+            for key in keys { #expect(try await members.owner(of: key)!.node.table(key) == "ann 31") }
         }
     }
 }

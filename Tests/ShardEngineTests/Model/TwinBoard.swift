@@ -101,7 +101,9 @@ struct TwinBoard {
     }
 
     func entries(_ part: Part?, seenBy viewer: [UInt8]?, metadata: Bool) -> [Entry] {
-        let ranked = viewer.flatMap { self.rows[$0]?.user }
+        // All viewers who aren't hidden see the same.
+        var ranked: [UInt8]?
+        if let viewer, hidden.contains(viewer) { ranked = self.rows[viewer]?.user }
         let view = View(dimension: part?.dimension, value: part?.value, viewer: ranked, hasMetadata: metadata)
         if let known = cache.entries[view] { return known }
         let rows = sorted(part, seenBy: viewer)

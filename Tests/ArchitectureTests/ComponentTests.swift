@@ -85,9 +85,15 @@ struct ComponentRules {
     /// For `a?.b`: `a`, `.b` and `a.b`.
     private static func names(in line: Substring) -> [String] {
         let paths = line.split { !$0.isLetter && !$0.isNumber && !".?!".contains($0) }.map(words)
-        return paths.flatMap {
-            $0.prefix(1).map(String.init) + zip($0, $0.dropFirst()).flatMap { [".\($1)", "\($0).\($1)"] }
+        var names: [String] = []
+        for path in paths {
+            if let first = path.first { names.append(String(first)) }
+            for (base, member) in zip(path, path.dropFirst()) {
+                names.append(".\(member)")
+                names.append("\(base).\(member)")
+            }
         }
+        return names
     }
 }
 

@@ -42,6 +42,10 @@ struct LogLayoutTests {
 
     private func bytes(_ hexadecimal: String) -> [UInt8] {
         let digits = hexadecimal.compactMap(\.hexDigitValue)
-        return stride(from: 0, to: digits.count, by: 2).map { UInt8(digits[$0] * 16 + digits[$0 + 1]) }
+        return stride(from: 0, to: digits.count, by: 2).map { (index: Int) -> UInt8 in
+            let high: Int = digits[index]
+            let low: Int = digits[index + 1]
+            return UInt8(high * 16 + low)
+        }
     }
 }

@@ -84,7 +84,8 @@ struct FairnessTests {
                 for connection in flood + [single] { connection.next() }
             }
             for connection in flood + [single] { await connection.end() }
-            #expect(journal.all.count == 200 * 20 + 100)
+            let expected: Int = 200 * 20 + 100
+            #expect(journal.all.count == expected)
         }
         return journal.costs(of: "heavy", between: "light")
     }

@@ -115,7 +115,9 @@ struct SortedSetTests {
         _ = try harness.zadd(key, "m", 1.5)
         // Operation 9, leaderboard 1, a name of one byte, the double, no entry before it.
         let payload = StoredExamples.hex(try #require(harness.payloads.last))
-        #expect(payload.hasSuffix("09" + "01" + "016d" + "000000000000f83f" + "00"))
+        let fields: [String] = ["09", "01", "016d", "000000000000f83f", "00"]
+        let entry: String = fields.joined()
+        #expect(payload.hasSuffix(entry))
         // A replay refuses an outcome with another rank.
         var changed = try #require(harness.payloads.last)
         changed[changed.count - 1] = 1

@@ -90,7 +90,8 @@ extension RealClusters {
                 let lines = reader.output.text.split(separator: "\n").map(String.init)
                 return lines.count >= count ? () : nil
             }
-            #expect(reader.output.text.split(separator: "\n").map(String.init) == expected)
+            let printed: [String] = reader.output.text.split(separator: "\n").map(String.init)
+            #expect(printed == expected)
         }
 
         @Test("A replay is filled, adopted and undone in a cluster whose nodes are killed in turn")

@@ -37,10 +37,9 @@ struct RecordCodecTests {
     @Test("The layout is that of older logs")
     func golden() {
         let bytes = record().encoded().bytes
-        let words = stride(from: 0, to: bytes.count, by: 8).map { start in
-            bytes[start..<start + 8].reversed().reduce(into: "") { text, byte in
-                text += (byte < 16 ? "0" : "") + String(byte, radix: 16)
-            }
+        let words = stride(from: 0, to: bytes.count, by: 8).map { (start: Int) -> String in
+            let word: [UInt8] = Array(bytes[start..<start + 8])
+            return StoredExamples.hex(Array(word.reversed()))
         }
         #expect(
             words == [

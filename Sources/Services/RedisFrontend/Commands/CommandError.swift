@@ -50,9 +50,12 @@ extension CommandError {
 
     static func unknownSubcommand(_ arguments: Arguments) -> CommandError {
         let name = arguments[0].cString.map(\.uppercasedASCII)
-        return CommandError(
-            quoting: Array("ERR unknown subcommand '".utf8) + arguments[1].cString.prefix(quotedByteCountMax)
-                + Array("'. Try ".utf8) + name + Array(" HELP.".utf8))
+        var text = Array("ERR unknown subcommand '".utf8)
+        text.append(contentsOf: arguments[1].cString.prefix(quotedByteCountMax))
+        text.append(contentsOf: "'. Try ".utf8)
+        text.append(contentsOf: name)
+        text.append(contentsOf: " HELP.".utf8)
+        return CommandError(quoting: text)
     }
 
     /// Quotes the arguments that start within the first 128 bytes, and cuts the last one off there.

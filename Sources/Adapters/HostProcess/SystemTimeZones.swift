@@ -38,16 +38,22 @@ package struct SystemTimeZones: Sendable {
             for entry in try files.contentsOfDirectory(atPath: "\(directory)/\(folder)")
             where entry.first?.isUppercase == true {
                 let (name, path) = (folder + entry, "\(directory)/\(folder)\(entry)")
-                if access(path + "/", F_OK) == 0 {
+                if !folder.isEmpty, let zone = Self.zone(at: path) {
+                    zones[name] = zone
+                } else if access(path + "/", F_OK) == 0 {
                     readFolder(name + "/")
                 } else if !folder.isEmpty {
-                    zones[name] = files.contents(atPath: path).flatMap { ZoneTransitions(tzif: Array($0)) }
-                    if zones[name] == nil { remarks.append("\(path) can't be read, so its built-in rules are used.") }
+                    remarks.append("\(path) can't be read, so its built-in rules are used.")
                 }
             }
         } catch {
             remarks.append("\(directory)/\(folder) can't be listed, so its built-in rules are used: \(error)")
         }
+    }
+
+    /// Nil for a folder too.
+    private static func zone(at path: String) -> ZoneTransitions? {
+        FileManager.default.contents(atPath: path).flatMap { ZoneTransitions(tzif: Array($0)) }
     }
 
     /// Reads the version, and old names such as `Canada/Pacific`, whose files some systems leave out.

@@ -23,7 +23,9 @@ struct Laurel: AsyncParsableCommand {
         let words = CommandLine.arguments.dropFirst()
         // A completion script covers all commands.
         guard !words.contains(where: { $0.hasPrefix("--generate-completion") }) else { return nil }
-        return commands.first { $0._commandName == words.first }
+        // `_commandName` searches all conformances several times for each type, so the likely one is asked first.
+        let likely = commands.filter { "\($0)".lowercased() == words.first }
+        return (likely + commands).first { $0._commandName == words.first }
     }
 
     private static let commands: [any ParsableCommand.Type] = [

@@ -4,9 +4,11 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <liburing.h>
+#include <linux/magic.h>
 #include <stdlib.h>
 #include <sys/file.h>
 #include <sys/prctl.h>
+#include <sys/vfs.h>
 
 enum { BODY = 0, HEAD = 1, SYNC = 2, STEPS = 3 };
 
@@ -104,6 +106,11 @@ void posix_unlock_file(int descriptor) {
     struct flock whole = {.l_type = F_UNLCK, .l_whence = SEEK_SET};
     fcntl(descriptor, F_OFD_SETLK, &whole);
     flock(descriptor, LOCK_UN);
+}
+
+int posix_is_in_memory(int descriptor) {
+    struct statfs status;
+    return fstatfs(descriptor, &status) == 0 && status.f_type == TMPFS_MAGIC;
 }
 
 void posix_name_thread(const char *name) { prctl(PR_SET_NAME, name, 0, 0, 0); }

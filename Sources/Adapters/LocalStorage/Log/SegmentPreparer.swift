@@ -1,3 +1,4 @@
+internal import CUring
 internal import Glibc
 
 /// A segment's file: allocated, filled once, durable, and with a blank header.
@@ -161,6 +162,8 @@ extension SegmentPreparer {
 
     /// Fills the file with zeros and syncs piece by piece, since one large sync would delay those of the log.
     private func fill(_ file: any LogFile) throws(SystemError) {
+        // A tmpfs has no extents to convert, and its allocated pages already read as zeros.
+        if let descriptor = file.descriptor, posix_is_in_memory(descriptor) != 0 { return }
         // The page cache keeps each piece as one folio, and every append dirties its folios whole.
         let pieceByteCount = 4 << 10
         let syncedPieces = 256

@@ -4,6 +4,8 @@ internal import CSQLite
 @safe final class SQLiteConnection: SQLConnection {
     /// Each volume of the history has statements of its own, so new ones never stop coming.
     private static let preparedCountMax = 2048
+    /// For its statistics, SQLite would take one lock of the whole process around every allocation.
+    private static let librarySetup: Void = sqlite_disable_memory_statistics()
 
     private let handle: OpaquePointer
     /// Prepared statements, by their text.
@@ -11,6 +13,7 @@ internal import CSQLite
 
     /// - Parameter patienceSeconds: how long a statement waits for another process
     init(path: String, patienceSeconds: Double) throws(SQLError) {
+        _ = Self.librarySetup
         var opened: OpaquePointer?
         let code = unsafe sqlite3_open_v2(path, &opened, SQLITE_OPEN_READWRITE | SQLITE_OPEN_NOMUTEX, nil)
         guard let handle = unsafe opened else { throw .unavailable("no memory for a database") }

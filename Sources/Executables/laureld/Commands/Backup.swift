@@ -8,6 +8,7 @@ import NodeStorage
 /// admin API instead.
 struct Backup: ParsableCommand {
     static let configuration = CommandConfiguration(
+        commandName: "backup",
         abstract: "Back up the data directory of a standalone node that isn't running. See docs/operate/backup.md.")
 
     @Argument(help: "Directory of the backup, created or added to.", transform: LocalPath.checked)

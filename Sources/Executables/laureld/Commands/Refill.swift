@@ -4,6 +4,7 @@ import BackupTools
 /// `laureld refill`: adds the events that the history lacks. `laurel feed refill` runs it.
 struct Refill: ParsableCommand {
     static let configuration = CommandConfiguration(
+        commandName: "refill",
         abstract: "Add the events that the history lacks, from a backup. See docs/build/events.md.",
         discussion: "With the settings of a node, which may be running.")
 

@@ -8,6 +8,7 @@ import NodeSettings
 /// `laureld restore`: creates data directories from a backup. `laurel restore` runs it.
 struct Restore: ParsableCommand {
     static let configuration = CommandConfiguration(
+        commandName: "restore",
         abstract: "Create a data directory or a new cluster from a backup. See docs/operate/restore.md.")
 
     @Argument(

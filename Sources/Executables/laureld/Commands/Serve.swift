@@ -11,7 +11,8 @@ import UnixSignals
 
 /// `laureld` itself: a node that serves.
 struct Serve: ParsableCommand {
-    static let configuration = CommandConfiguration(abstract: "Serve clients. The default subcommand.")
+    static let configuration = CommandConfiguration(
+        commandName: "serve", abstract: "Serve clients. The default subcommand.")
 
     @OptionGroup var options: ServeOptions
 

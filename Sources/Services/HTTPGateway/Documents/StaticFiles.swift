@@ -11,7 +11,8 @@ import Synchronization
 ///
 /// Each file is cached after its first request, plain and compressed: at most once as HTML and once as it is.
 final class StaticFiles: Sendable {
-    private let manual = Manual.embedded
+    /// Not stored, so that a start doesn't parse the table of contents.
+    private var manual: Manual { Manual.embedded }
     private let publicURL: String
     private let cache = Mutex<[CacheKey: CachedFile]>([:])
 

@@ -41,6 +41,9 @@ int posix_lock_file(int descriptor);
 /// Gives both up. Closing doesn't, while a child that another thread is starting has a copy of the descriptor.
 void posix_unlock_file(int descriptor);
 
+/// Answers 1 if the open file is on a tmpfs, otherwise 0. (Swift's Glibc lacks `fstatfs`.)
+int posix_is_in_memory(int descriptor);
+
 /// Names the calling thread, for debuggers and `top`: at most 15 bytes. (Swift's Glibc lacks the call.)
 void posix_name_thread(const char *name);
 

@@ -38,10 +38,9 @@ final class DatabaseThread: Sendable {
         private var isEnded = false
 
         func add(_ one: @escaping @Sendable () -> Void) {
-            condition.withLock {
-                work.append(one)
-                condition.signal()
-            }
+            condition.withLock { work.append(one) }
+            // After unlocking, or the thread would wake only to wait for the lock.
+            condition.signal()
         }
 
         /// Waits for the next piece of work. Nil after `end`, once everything is done.

@@ -47,8 +47,10 @@ final class FairGate: Sendable {
     var waiterCount: Int { state.withLock { $0.urgent.waiting.count + $0.ordinary.waiting.count } }
 
     func run<Value>(for client: Client, _ body: () async throws(SQLError) -> Value) async throws(SQLError) -> Value {
-        let refusal: SQLError? = await withCheckedContinuation { enter(client, Waiter(continuation: $0)) }
-        if let refusal { throw refusal }
+        if !enterWithoutWaiting(client) {
+            let refusal: SQLError? = await withCheckedContinuation { enter(client, Waiter(continuation: $0)) }
+            if let refusal { throw refusal }
+        }
         defer { leave(client) }
         if Task.isCancelled { throw .unavailable("the call was cancelled") }
         do throws(SQLError) {
@@ -60,6 +62,21 @@ final class FairGate: Sendable {
             }
             throw error
         }
+    }
+
+    /// Passing through an empty queue would cost more than a short query.
+    private func enterWithoutWaiting(_ client: Client) -> Bool {
+        state.withLock { state in
+            guard state[client.isUrgent].waiting.isEmpty, hasSlot(state, isUrgent: client.isUrgent) else {
+                return false
+            }
+            return state[client.isUrgent].running.insert(client.project).inserted
+        }
+    }
+
+    private func hasSlot(_ state: State, isUrgent: Bool) -> Bool {
+        state.urgent.running.count + state.ordinary.running.count < slotCount
+            && state[isUrgent].running.count < slotCount - 1
     }
 
     private func enter(_ client: Client, _ waiter: Waiter) {
@@ -74,6 +91,7 @@ final class FairGate: Sendable {
     private func leave(_ client: Client) {
         state.withLock { state in
             state[client.isUrgent].running.remove(client.project)
+            if state.urgent.waiting.isEmpty, state.ordinary.waiting.isEmpty { return }
             state[client.isUrgent].waiting.endTurn(of: client.project)
             admit(&state)
         }
@@ -81,8 +99,7 @@ final class FairGate: Sendable {
 
     private func admit(_ state: inout State) {
         for isUrgent in [true, false] {
-            while state.urgent.running.count + state.ordinary.running.count < slotCount,
-                case let running = state[isUrgent].running, running.count < slotCount - 1,
+            while hasSlot(state, isUrgent: isUrgent), case let running = state[isUrgent].running,
                 let (project, waiter) = state[isUrgent].waiting.next(where: { !running.contains($0) })
             {
                 state[isUrgent].running.insert(project)

@@ -17,7 +17,7 @@ package protocol SQLConnection {
 }
 
 extension SQLConnection {
-    package var isPostgres: Bool { self is PostgresConnection }
+    package var isPostgres: Bool { Self.self == PostgresConnection.self }
 
     package func insert(_ rows: [[SQLValue]], into table: String, _ columns: [String]) throws(SQLError) {
         try run(each: rows) { "INSERT INTO \(table) (\(columns.joined(separator: ", "))) VALUES \($0)" }

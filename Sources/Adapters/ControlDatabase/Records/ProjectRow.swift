@@ -15,7 +15,18 @@ extension Project: StoredRecord {
 
     init(from row: inout SQLRow) throws(SQLError) {
         try self.init(
-            id: row.id(), tenant: row.id(), name: row.text(), environment: row.word(), settings: row.document(),
+            id: row.id(), tenant: row.id(), name: row.text(), environment: row.word(), settings: row.settings(),
             isDeleted: row.flag(), createdAt: row.time())
+    }
+}
+
+extension SQLRow {
+    private static let initialSettings = StoredDocument.text(ProjectSettings.initial)
+
+    /// Many projects never change their settings, and decoding those costs more than the query.
+    fileprivate mutating func settings() throws(SQLError) -> ProjectSettings {
+        let document = try text()
+        if document == Self.initialSettings { return .initial }
+        return try StoredDocument.value(ProjectSettings.self, document)
     }
 }

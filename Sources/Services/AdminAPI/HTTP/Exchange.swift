@@ -77,7 +77,7 @@ extension Exchange {
     func id<ID: RecordID>(_ name: String) throws -> ID {
         // Some clients encode the ~ of a project for Redis.
         try segment(name, "An id has 1 to 64 of the characters a-z 0-9 _ and -.") {
-            ID($0.replacing(/%7[Ee]/, with: "~"))
+            ID($0) ?? ID($0.replacing(/%7[Ee]/, with: "~"))
         }
     }
 

@@ -25,6 +25,15 @@ import PageParts
         #expect(list.text == "<ul><li>a&amp;b</li><li>c</li></ul>3")
     }
 
+    @Test("An element is found by its whole id, and text can't imitate one")
+    func elements() {
+        let imitation = "id=\"other\""
+        let page: HTML = "<p id=\"note\">\(imitation)</p> id="
+        #expect(page.hasElement(id: "note"))
+        #expect(!page.hasElement(id: "not"))
+        #expect(!page.hasElement(id: "other"))
+    }
+
     @Test("Fields of a form are read as browsers write them")
     func forms() {
         let form = Form("user=a%26b+c%C3%A9&empty=&x&user=second&bad=%zz")

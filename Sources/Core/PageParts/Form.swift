@@ -8,10 +8,10 @@ package struct Form: Sendable {
     package init() {}
 
     package init(_ text: some StringProtocol) {
-        for part in text.split(separator: "&") {
-            let pair = part.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
-            let name = Self.decoded(pair[0])
-            if fields[name] == nil { fields[name] = pair.count > 1 ? Self.decoded(pair[1]) : "" }
+        for part in Array(String(text).utf8).split(separator: UInt8(ascii: "&")) {
+            let pair = part.split(separator: UInt8(ascii: "="), maxSplits: 1, omittingEmptySubsequences: false)
+            let name = Self.decoded(bytes: pair[0])
+            if fields[name] == nil { fields[name] = pair.count > 1 ? Self.decoded(bytes: pair[1]) : "" }
         }
     }
 
@@ -33,12 +33,14 @@ package struct Form: Sendable {
         ClientNumber.integer(self[name], in: range)
     }
 
-    package static func decoded(_ text: some StringProtocol) -> String {
-        let bytes = Array(text.utf8)
+    package static func decoded(_ text: some StringProtocol) -> String { decoded(bytes: ArraySlice(text.utf8)) }
+
+    private static func decoded(bytes: ArraySlice<UInt8>) -> String {
         var decoded: [UInt8] = []
-        var index = 0
-        while index < bytes.count {
-            if bytes[index] == UInt8(ascii: "%"), index + 2 < bytes.count,
+        decoded.reserveCapacity(bytes.count)
+        var index = bytes.startIndex
+        while index < bytes.endIndex {
+            if bytes[index] == UInt8(ascii: "%"), index + 2 < bytes.endIndex,
                 let byte = UInt8(String(decoding: bytes[index + 1...index + 2], as: UTF8.self), radix: 16)
             {
                 decoded.append(byte)

@@ -8,20 +8,31 @@ package struct HTML: Sendable, ExpressibleByStringInterpolation {
     package init(stringLiteral literal: String) { text = literal }
     package init(stringInterpolation pieces: StringInterpolation) { text = pieces.text }
 
+    /// Compares bytes, since splitting a whole page into characters is slow.
+    package func hasElement(id: String) -> Bool {
+        let (page, wanted) = (Array(text.utf8), Array("id=\"\(id)\"".utf8))
+        return page.indices.contains { page[$0] == wanted[0] && page[$0...].starts(with: wanted) }
+    }
+
     package static func escaped(_ words: String) -> String {
+        guard words.utf8.contains(where: { entity(for: $0) != nil }) else { return words }
         var bytes: [UInt8] = []
         bytes.reserveCapacity(words.utf8.count + 16)
         for byte in words.utf8 {
-            switch byte {
-            case UInt8(ascii: "<"): bytes += "&lt;".utf8
-            case UInt8(ascii: ">"): bytes += "&gt;".utf8
-            case UInt8(ascii: "&"): bytes += "&amp;".utf8
-            case UInt8(ascii: "\""): bytes += "&quot;".utf8
-            case UInt8(ascii: "'"): bytes += "&#39;".utf8
-            default: bytes.append(byte)
-            }
+            if let entity = entity(for: byte) { bytes += entity.utf8 } else { bytes.append(byte) }
         }
         return String(decoding: bytes, as: UTF8.self)
+    }
+
+    @inline(__always) private static func entity(for byte: UInt8) -> String? {
+        switch byte {
+        case UInt8(ascii: "<"): "&lt;"
+        case UInt8(ascii: ">"): "&gt;"
+        case UInt8(ascii: "&"): "&amp;"
+        case UInt8(ascii: "\""): "&quot;"
+        case UInt8(ascii: "'"): "&#39;"
+        default: nil
+        }
     }
 
     package struct StringInterpolation: StringInterpolationProtocol {

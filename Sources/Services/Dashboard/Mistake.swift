@@ -56,7 +56,7 @@ extension View {
 
     /// The reason of a refusal that no form of the page shows, as with a single button.
     func refusalToast(besides main: HTML) -> HTML? {
-        guard let refusal = state.refusal, !main.text.contains("id=\"\(Mistake.id)\"") else { return nil }
+        guard let refusal = state.refusal, !main.hasElement(id: Mistake.id) else { return nil }
         return "<div class=\"toast shown\" id=\"\(Mistake.id)\" role=\"alert\"><p>\(refusal.detail)</p></div>"
     }
 }

@@ -7,7 +7,7 @@ import UseCases
 extension Visit {
     /// Shows a refusal above `main`, unless one of its fields does.
     func page(_ title: String, heading: String? = nil, _ main: HTML) -> Response {
-        let refusal = main.text.contains("id=\"\(Mistake.id)\"") ? nil : mistake().message
+        let refusal = main.hasElement(id: Mistake.id) ? nil : mistake().message
         let body: HTML = """
             <main class="wide">
               <div class="sign">

@@ -120,10 +120,11 @@ final class FormBinder {
 
     /// Returns what `body` renders.
     func capture(_ body: () -> Void) -> HTML {
-        let start = output.count
+        let outer = output
+        output = []
         body()
-        defer { output.removeSubrange(start...) }
-        return "\(Array(output[start...]))"
+        defer { output = outer }
+        return "\(output)"
     }
 
     func grid(_ body: () -> Void) -> HTML { "<div class=\"fields\">\(capture(body))</div>" }

@@ -15,6 +15,7 @@ import sys
 from typing import Any
 
 import dashboards
+import yaml
 from grafana_foundation_sdk.cog.encoder import JSONEncoder
 from grafana_foundation_sdk.cog.plugins import register_default_plugins
 from grafana_foundation_sdk.models.dashboard import Dashboard
@@ -42,9 +43,32 @@ def checked_queries() -> list[str]:
     return [query.replace("$__rate_interval", "5m").replace("$cluster", "local") for query in queries]
 
 
-def check_rules() -> None:
-    for command in ("check config prometheus.yaml", "check rules rules.yaml alerts.yaml", "test rules tests.yaml"):
+def as_clusters(tests: dict[str, Any]) -> dict[str, Any]:
+    """Joins promtool's cases into one, in which each is a cluster: evaluating a rule costs far more than its series do."""
+    files = [FILES / name for name in tests["rule_files"]]
+    # One cluster's series would hide that another's are absent.
+    absences = re.findall(r"absent\w*\((.*?)\)", "".join(file.read_text() for file in files))
+    series, checks = [], []
+    for case in tests["tests"]:
+        assert set(case) == {"name", "interval", "input_series", "promql_expr_test"} and case["interval"] == "1m", case
+        assert set(absences) <= {given["series"] for given in case["input_series"] if not re.search("_|stale", given["values"])}, case
+        series += [given | {"series": given["series"].replace("{", f'{{cluster="{case["name"]}", ')} for given in case["input_series"]]
+        # An alert without a cluster counts in every case.
+        own = f"ALERTS{{cluster=~`{re.escape(case['name'])}|`, "
+        for check in case["promql_expr_test"]:
+            samples = [sample | {"value": float(sample["value"])} for sample in check["exp_samples"]]
+            checks.append(check | {"expr": check["expr"].replace("ALERTS{", own), "exp_samples": samples})
+    joined = {"interval": "1m", "input_series": series, "promql_expr_test": checks}
+    return tests | {"rule_files": [str(file) for file in files], "tests": [joined]}
+
+
+def check_rules(directory: str) -> None:
+    for command in ("check config prometheus.yaml", "check rules rules.yaml alerts.yaml"):
         subprocess.run(["promtool", *command.split()], cwd=FILES, check=True)
+    joined = pathlib.Path(directory, "tests.json")
+    # Other loaders take the series 0x200 for a number.
+    joined.write_text(json.dumps(as_clusters(yaml.load((FILES / "tests.yaml").read_text(), yaml.BaseLoader))))
+    subprocess.run(["promtool", "test", "rules", joined], check=True)
     alerts = (FILES / "alerts.yaml").read_text()
     names = re.findall(r"alert: (\w+)", alerts)
     assert names == re.findall(r"(?m)^## (\w+)", (ROOT / "docs/operate/runbooks.md").read_text()), "an alert has no runbook"
@@ -67,7 +91,7 @@ def check_metrics(address: str) -> None:
 
 def main() -> None:
     laureld, harness, directory = sys.argv[1:]
-    check_rules()
+    check_rules(directory)
     queries = checked_queries()
     with contextlib.ExitStack() as stack:
         settings = [*on_free_ports("http", "redis", "telemetry"), "shards=4", f"backup={directory}/backup"]

@@ -59,6 +59,7 @@ class Player:
         self.node = node
         self.names = {"admin-key": node.secret("admin.key"), "operator": node.secret("operator.key")} | (names or {})
         self._connections: dict[str, Connection] = {}
+        self._idle: dict[str, tuple[http.client.HTTPConnection, float]] = {}
 
     def play(self, steps: Iterable[Step]) -> Iterator[Step]:
         """The same steps with the answers of this node."""
@@ -68,7 +69,9 @@ class Player:
         finally:
             for connection in self._connections.values():
                 connection.close()
-            self._connections = {}
+            for idle, _ in self._idle.values():
+                idle.close()
+            self._connections, self._idle = {}, {}
 
     def _ask(self, step: Step) -> Any:
         if not step.get("admin", "GET").startswith("GET"):
@@ -107,15 +110,29 @@ class Player:
             headers.setdefault("Content-Type", "application/json")
         elif "text" in step:
             body = self._filled(step["text"]).encode()
-        connection = http.client.HTTPConnection("127.0.0.1", self.node.ports[kind], timeout=PATIENCE)
+        connection = self._http_connection(kind)
+        sent_at = time.monotonic()
         try:
             connection.request(method, target, body, headers)
             response = connection.getresponse()
             content = response.read()
+            # A node may close the connection after a refusal, or after a body that it didn't need.
+            if response.status == 200 and body is None:
+                self._idle[kind] = connection, sent_at
         finally:
-            connection.close()
+            if kind not in self._idle:
+                connection.close()
         kept = {name: value for name in HEADERS if (value := response.getheader(name)) is not None}
         return {"status": response.status, "headers": kept} | content_of(kept.get("content-type", ""), content)
+
+    def _http_connection(self, kind: str) -> http.client.HTTPConnection:
+        """The previous request's connection, if it is too recent for the node to close it as idle."""
+        if kind in self._idle:
+            connection, used_at = self._idle.pop(kind)
+            if time.monotonic() - used_at < 1:
+                return connection
+            connection.close()
+        return http.client.HTTPConnection("127.0.0.1", self.node.ports[kind], timeout=PATIENCE)
 
     def _filled(self, text: str) -> str:
         return re.sub(r"\{\{([a-z0-9-]+)\}\}", lambda name: self.names[name[1]], text)

@@ -1,3 +1,5 @@
+internal import Glibc
+
 /// A growing buffer with a stable address once it is complete, so that requests are sent without a copy.
 package struct ByteBuilder: ~Copyable {
     package private(set) var start: UnsafeMutablePointer<UInt8>
@@ -6,10 +8,10 @@ package struct ByteBuilder: ~Copyable {
 
     package init(capacity: Int = 4096) {
         self.capacity = capacity
-        start = .allocate(capacity: capacity)
+        start = Self.resized(nil, to: capacity)
     }
 
-    deinit { start.deallocate() }
+    deinit { free(start) }
 
     package mutating func clear() { count = 0 }
 
@@ -52,9 +54,12 @@ package struct ByteBuilder: ~Copyable {
     private mutating func reserve(_ more: Int) {
         guard count + more > capacity else { return }
         capacity = max(capacity * 2, count + more)
-        let larger = UnsafeMutablePointer<UInt8>.allocate(capacity: capacity)
-        larger.update(from: start, count: count)
-        start.deallocate()
-        start = larger
+        start = Self.resized(start, to: capacity)
+    }
+
+    /// `realloc` remaps the pages of a large buffer instead of copying them.
+    private static func resized(_ old: UnsafeMutablePointer<UInt8>?, to capacity: Int) -> UnsafeMutablePointer<UInt8> {
+        guard let memory = realloc(old, max(capacity, 1)) else { fatalError("no memory for \(capacity) bytes") }
+        return memory.bindMemory(to: UInt8.self, capacity: capacity)
     }
 }

@@ -80,7 +80,7 @@ enum JetStreamAPI {
         var seq: UInt64
     }
 
-    struct GetRequest: Encodable {
+    struct GetRequest {
         var seq: UInt64?
         var last_by_subj: String?
         var next_by_subj: String?
@@ -88,6 +88,21 @@ enum JetStreamAPI {
         var max_bytes: Int?
         var multi_last: [String]?
         var up_to_seq: UInt64?
+
+        /// Every poll sends one, so it avoids the cost of `JSONEncoder`.
+        var payload: ByteBuffer {
+            var members: [JSONValue.Member] = []
+            members.reserveCapacity(4)
+            func add(_ name: String, _ value: JSONValue) { members.append(JSONValue.Member(name, value)) }
+            if let seq { add("seq", .integer(Int64(clamping: seq))) }
+            if let last_by_subj { add("last_by_subj", .string(last_by_subj)) }
+            if let next_by_subj { add("next_by_subj", .string(next_by_subj)) }
+            if let batch { add("batch", .integer(batch)) }
+            if let max_bytes { add("max_bytes", .integer(max_bytes)) }
+            if let multi_last { add("multi_last", .strings(multi_last)) }
+            if let up_to_seq { add("up_to_seq", .integer(Int64(clamping: up_to_seq))) }
+            return ByteBuffer(string: JSONValue.object(members).description)
+        }
     }
 
     struct GetReply: Decodable {

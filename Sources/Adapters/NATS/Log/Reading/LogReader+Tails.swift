@@ -19,7 +19,8 @@ extension LogReader {
             if case .empty = await answer(of: 0, shard, within: Self.timeout) { return nil }
         default: break
         }
-        let end = ContinuousClock.now + options.readPatience
+        let start = ContinuousClock.now
+        let end = start + options.readPatience
         var time = Self.replicaTimeout
         while true {
             let answers = await answers(shard, within: time)
@@ -44,6 +45,8 @@ extension LogReader {
             if ContinuousClock.now > end || Task.isCancelled {
                 throw verdict(on: answers, shard, newest?.position ?? .start)
             }
+            // Without a connection all requests fail at once, and every shard would repeat them 80 times a second.
+            if answerCount == 0 { try? await Task.sleep(for: min(start.duration(to: .now) / 20, Self.outagePauseMax)) }
             await pause()
         }
     }
@@ -73,6 +76,7 @@ extension LogReader {
     }
 
     static let replicaTimeout = Duration.milliseconds(500)
+    private static let outagePauseMax = Duration.milliseconds(250)
 
     private enum Answer {
         case tail(LogEntry)

@@ -57,7 +57,7 @@ struct LogReader: Sendable {
     }
 
     func directGet(_ request: JetStreamAPI.GetRequest, within time: Duration = LogReader.timeout) -> Request {
-        Request(subject: JetStreamAPI.directGet + group.stream, payload: JetStreamAPI.encode(request), timeout: time)
+        Request(subject: JetStreamAPI.directGet + group.stream, payload: request.payload, timeout: time)
     }
 
     /// Repeats the request during an election, since the new leader never sees those that were sent before.
@@ -69,7 +69,7 @@ struct LogReader: Sendable {
 
     /// The leader's record. Nil if it has none.
     func askLeader(_ request: JetStreamAPI.GetRequest) async throws(Trouble) -> StoredMessage? {
-        let (subject, payload) = (JetStreamAPI.get + group.stream, JetStreamAPI.encode(request))
+        let (subject, payload) = (JetStreamAPI.get + group.stream, request.payload)
         let outcome = await sendToLeader(Request(subject: subject, payload: payload, timeout: Self.timeout))
         guard let reply = outcome.decoded(as: JetStreamAPI.GetReply.self) else { throw Trouble(outcome) }
         if let stored = reply.message { return StoredMessage(stored) }

@@ -89,7 +89,7 @@ private func read(_ bytes: [UInt8]) -> Result<JSONValue, JSONError> {
             }
             #expect(!skips, "seed \(seed): \(shown)")
             // Foundation also accepts a comma after an array's last element.
-            if !shown.contains(/,[ \t\n]*\]/) { #expect(twin == nil, "seed \(seed): \(error.message) \(shown)") }
+            if twin != nil, !shown.contains(/,[ \t\n]*\]/) { Issue.record("seed \(seed): \(error.message) \(shown)") }
             return false
         }
     }

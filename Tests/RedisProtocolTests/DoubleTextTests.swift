@@ -90,8 +90,8 @@ struct DoubleTextTests {
 
     private func expectAsC(_ value: Double) {
         withUnsafeTemporaryAllocation(byteCount: 64, alignment: 8) { bytes in
-            let written = UnsafeMutableRawBufferPointer(rebasing: bytes[..<32])
-            let expected = UnsafeMutableRawBufferPointer(rebasing: bytes[32...])
+            let written = UnsafeMutableRawBufferPointer(start: bytes.baseAddress!, count: 32)
+            let expected = UnsafeMutableRawBufferPointer(start: bytes.baseAddress! + 32, count: 32)
             let count = writeDouble(value, to: written)
             // glibc's `gcvt` prints with "%.17g", and needs no `va_list`, which Swift is slow to build.
             let expectedCount = Int(strlen(gcvt(value, 17, expected.baseAddress!.assumingMemoryBound(to: CChar.self))))

@@ -44,7 +44,10 @@ extension Twin {
                 throw .unknownWindow
             }
             season = try leaderboard.season(selector.season, of: window, now)
-            board = leaderboard.seasons.first { $0.window == name && $0.season.id == season?.id }?.board
+            board = nil
+            if let season, let place = leaderboard.place(ofSeason: season.id, in: name) {
+                board = leaderboard.seasons[place].board
+            }
         } else if selector.season != nil {
             throw .unknownSeason
         }
@@ -72,6 +75,16 @@ extension Twin.Leaderboard {
             end: cuts.dropFirst(before.count).first ?? planned.end)
     }
 
+    /// Without optimization, `first(where:)` would copy each season with its board.
+    fileprivate func place(ofSeason id: String, in window: String) -> Int? {
+        var index = 0
+        while index < seasons.count {
+            if seasons[index].season.id == id, seasons[index].window == window { return index }
+            index += 1
+        }
+        return nil
+    }
+
     fileprivate func season(
         _ name: String?, of window: WindowDefinition, _ now: Timestamp
     ) throws(Refusal) -> Season? {
@@ -88,8 +101,8 @@ extension Twin.Leaderboard {
             guard let before else { throw .unknownSeason }
             return before
         case let id?:
-            let had = seasons.first { $0.window == window.name && $0.season.id == id }?.season
-            guard let season = had ?? (current?.id == id ? current : window.season(withID: id)) else {
+            if let index = place(ofSeason: id, in: window.name) { return seasons[index].season }
+            guard let season = current?.id == id ? current : window.season(withID: id) else {
                 throw .unknownSeason
             }
             return season

@@ -2,6 +2,7 @@
 
 import contextlib
 import tempfile
+import time
 import unittest
 from pathlib import Path
 from typing import Any
@@ -137,3 +138,20 @@ class Extremes(unittest.TestCase):
         pages = [api.require(key, "GET", f"/v1/leaderboards/laps/top?dimension=track:{track}") for track in range(100)]
         self.assertEqual({track: [entry["user"] for entry in page["entries"]] for track, page in enumerate(pages) if page["entries"]},
                          {0: ["u99"], 99: ["u99"]})
+
+    def test_a_removal_just_after_midnight_leaves_the_snapshots_of_the_day_alone(self) -> None:
+        self.servers.administer("POST /tenants/default/projects", {"id": "night", "name": "Night", "environment": "test"})
+        key = self.servers.administer("POST /projects/night/keys", {"name": "test", "scopes": ["read", "write", "admin"]})["key"]
+        client = self.enterContext(contextlib.closing(RedisClient(self.port, key)))
+        api, laps = self.enterContext(contextlib.closing(HTTPClient(self.servers.ports[0]))), "/v1/leaderboards/laps"
+        api.require(key, "POST", "/v1/leaderboards", {"id": "laps", "dimensions": [{"name": "track", "of": "run"}],
+                                                      "windows": [{"name": "past", "every": "day", "snapshots": 2}]})
+        api.require(key, "POST", f"{laps}/clock?to=2031-03-03T12:00:00Z")
+        api.require(key, "POST", "/v1/scores/update", {"leaderboard": "laps", "user": "ann", "score": 1, "dimensions": {"track": "alps"}})
+        # Setting the clock to a later time would take the snapshots.
+        api.require(key, "POST", f"{laps}/clock?to=2031-03-03T23:59:59.999Z")
+        time.sleep(0.005)
+        self.assertEqual(client.ask("ZREM", "laps", "ann"), 1)
+        pages = [api.require(key, "GET", f"{laps}/top?window=past&season={day}{level}")
+                 for day in ("2031-03-03", "2031-03-04") for level in ("", "&dimension=track:alps")]
+        self.assertEqual([[entry["user"] for entry in page["entries"]] for page in pages], [["ann"], ["ann"], [], []])

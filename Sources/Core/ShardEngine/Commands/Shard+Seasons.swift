@@ -62,6 +62,18 @@ extension Shard {
         }
     }
 
+    /// The same for a Redis removal, which can't be put off. It leaves the room that the command itself may need.
+    func takeDueSnapshotsThatFit(of leaderboard: Leaderboard, into record: inout RecordBuilder) {
+        guard leaderboard.form.hasSnapshots, !leaderboard.kind.isInTrash else { return }
+        let now = leaderboard.time(at: record.time)
+        guard let next = leaderboard.nextClosing, next <= now else { return }
+        var run = ClosingRun()
+        for slot in leaderboard.dueSlots(at: now, inWindows: leaderboard.showsAllTime) {
+            guard record.hasRoom(for: record.room.closingByteCountMax + record.room.commandByteCountMax) else { return }
+            close(slot, of: leaderboard, &run, into: &record)
+        }
+    }
+
     /// A lower `snapshots` usually applies at the next closing, but a project that exceeds its plan has none.
     private func dropSurplusSnapshots(of leaderboard: Leaderboard, _ record: inout RecordBuilder) {
         var run = ClosingRun()

@@ -129,10 +129,12 @@ extension Shard {
         _ member: UnsafeRawBufferPointer, from set: SortedSet, parts: SetParts? = nil, into record: inout RecordBuilder
     ) -> Bool {
         guard set.score(of: member) != nil else { return false }
+        if !set.isPlain { takeDueSnapshotsThatFit(of: set.leaderboard, into: &record) }
         _ = removeFromOpenBoards(member, of: set.leaderboard, into: &record)
         for part in (parts ?? self.parts(of: set, toRemove: 1)).candidates(for: member)
         where part.findMember(member) != nil {
             results.closeLaggingSeasons(of: part, in: set.leaderboard, into: &record)
+            takeDueSnapshotsThatFit(of: part, into: &record)
             _ = removeFromOpenBoards(member, of: part, into: &record)
         }
         if set.isPlain, set.count == 0 { delete(set, into: &record) }

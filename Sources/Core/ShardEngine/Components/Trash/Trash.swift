@@ -55,7 +55,8 @@ package struct Trash {
         }
         for number in discarded { shard.discard(number, into: &record) }
         for note in notes { shard.carryOut(note, into: &record) }
-        for number in moved { log(TrashOperation(leaderboard: number, prefix: deleted.prefix), into: &record) }
+        let prefix = deleted.prefix
+        for number in moved { log(TrashOperation(leaderboard: number, prefix: prefix), into: &record) }
         return true
     }
 

@@ -27,9 +27,8 @@ extension Trash {
     func apply(_ operation: TrashOperation) -> Bool {
         let leaderboard = shard.residentLeaderboard(operation.leaderboard)
         let (old, new) = (leaderboard.key, operation.newKey(for: leaderboard.key))
-        guard !leaderboard.isPlainSet, old.kind.isInTrash != new.kind.isInTrash, shard.numbers[new] == nil else {
-            return false
-        }
+        guard !leaderboard.isPlainSet, leaderboard.kind.isInTrash != new.kind.isInTrash, shard.numbers[new] == nil
+        else { return false }
         let (account, oldKind) = (shard.usage.account(of: old.project), leaderboard.kind)
         if oldKind.policy.counted != .nothing { account.count(LeaderboardSize(), insteadOf: leaderboard.countedSize) }
         leaderboard.rename(to: new, createdAt: leaderboard.createdAt)

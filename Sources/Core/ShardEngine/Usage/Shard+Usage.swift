@@ -106,12 +106,12 @@ extension UsageAccount {
     /// The lifetime counters go by the id alone, so that a replay agrees with the checkpoints of earlier releases.
     func countCreation(of key: LeaderboardKey, _ kind: KeyKind) {
         count(kind)
-        if kind.policy.isListed, key.kind == .clientKey { counters.leaderboardsCreated &+= 1 }
+        if key.kind == .clientKey { counters.leaderboardsCreated &+= 1 }
     }
 
     func countDeletion(of key: LeaderboardKey, _ kind: KeyKind) {
         count(kind, -1)
-        if kind.policy.isListed, key.kind == .clientKey { counters.leaderboardsDeleted &+= 1 }
+        if key.kind == .clientKey { counters.leaderboardsDeleted &+= 1 }
     }
 
     @inline(__always)

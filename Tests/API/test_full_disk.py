@@ -9,7 +9,7 @@ from pathlib import Path
 
 from filling import fill, submit
 from laureld import PROGRAMS, SMALL_SEGMENTS, Laureld, on_free_ports
-from stage import eventually, run
+from stage import Document, eventually, run
 from twin.client import Client
 
 
@@ -32,7 +32,7 @@ class FullDisk(unittest.TestCase):
     def connect(self, key: str) -> Client:
         return self.enterContext(contextlib.closing(Client(self.node.port(), key)))
 
-    def populate(self, client: Client) -> None:
+    def populate(self, client: Client, *, needs_checkpoint: bool = False) -> None:
         """Puts a little into every shard, and much into one leaderboard. Another file takes the remaining space."""
         for number in range(8):
             self.client.ask("POST /v1/leaderboards", {"id": f"kept-{number}"})
@@ -41,6 +41,9 @@ class FullDisk(unittest.TestCase):
         for seed in range(5000, 5016):
             self.assertTrue(submit(client, "big", seed))
         eventually(lambda: self.checkpoint_bytes() > 3 << 20)
+        # The pieces come before the manifest, so the disk may otherwise fill up during the first checkpoint.
+        if needs_checkpoint:
+            eventually(self.verified_checkpoints)
         self.take_the_rest()
         fill(client, "big")
 
@@ -51,6 +54,9 @@ class FullDisk(unittest.TestCase):
             with contextlib.suppress(FileNotFoundError):
                 total += file.stat().st_size
         return total
+
+    def verified_checkpoints(self) -> list[Document]:
+        return [item for shard in range(4) for item in self.node.administer("POST", f"/shards/{shard}/checkpoints/verify")["items"]]
 
     def report(self) -> str:
         """What takes the space, and the end of the node's output."""
@@ -91,15 +97,14 @@ class FullDisk(unittest.TestCase):
 
     def test_reclaiming_is_retried_after_a_failed_checkpoint(self) -> None:
         self.start("purge-after-seconds=0")
-        self.populate(self.client)
+        self.populate(self.client, needs_checkpoint=True)
         checkpoints = self.node.data / "checkpoints"
         if subprocess.call(["chattr", "+i", checkpoints], stderr=subprocess.DEVNULL):
             self.skipTest("needs immutable directories")
         self.assertEqual(self.client.ask("DELETE /v1/leaderboards/big"), {})
         eventually(lambda: "can't compact" in self.node.output())
         eventually(lambda: "opening ./laurel-data/checkpoints" in self.node.output())
-        verified = [self.node.administer("POST", f"/shards/{shard}/checkpoints/verify") for shard in range(4)]
-        self.assertEqual({item.get("problem") for each in verified for item in each["items"]}, {None})
+        self.assertEqual({item.get("problem") for item in self.verified_checkpoints()}, {None})
         run("chattr", "-i", checkpoints)
         self.expect_recovery()
 

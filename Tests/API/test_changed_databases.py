@@ -221,7 +221,13 @@ class Postgres(Changed):
         self.sql(port, "DROP DATABASE own (FORCE)", "CREATE DATABASE own")
         self.reported("control database is empty", "history database is empty")
         load([item for item in items if item not in late])
-        self.assertRaisesRegex(AssertionError, "api_keys has no primary key", self.make_key)
+        with contextlib.closing(Client(self.servers.admin, (self.servers.data(0) / "operator.key").read_text().strip())) as admin:
+            def refusal() -> str:
+                admin.send("POST /admin/v1/projects/default/keys", {"name": "early", "scopes": ["read"]})
+                self.assertIn("code", response := admin.receive())
+                return str(response)
+
+            eventually(lambda: "api_keys has no primary key" in refusal())
         self.score("bob")
         self.assertNotIn("events", self.ask("GET /v1/events"))
         load(late)

@@ -91,7 +91,10 @@ def main() -> int:
     for done in run_all(suites, options.workers, logs, options.timeout):
         outcomes.append(done)
         times = f"{done.seconds:.0f} s, {done.processor_seconds:.0f} s of CPU"
-        print(f"[{len(outcomes)}/{len(suites)}] {'✘' if done.failed else '✔'} {done.name}: {times}", flush=True)
+        # A run that is cut off prints no summary, so its last line must show whether anything failed.
+        failures = [outcome.name for outcome in outcomes if outcome.failed]
+        remark = f" ({len(failures)} failed so far, first {failures[0]})" if failures else ""
+        print(f"[{len(outcomes)}/{len(suites)}] {'✘' if done.failed else '✔'} {done.name}: {times}{remark}", flush=True)
     if options.record:
         durations |= {outcome.name: round(outcome.seconds) for outcome in outcomes}
         DURATIONS.write_text(json.dumps(durations, indent=2, sort_keys=True) + "\n")

@@ -74,6 +74,8 @@ class AdminRoutes:
 
     def run(self) -> list[str]:
         eventually(lambda: self.project.administer("GET", "/events")["items"])
+        # A tenant has a statement once its meters have been read, which happens every 15 seconds.
+        eventually(lambda: self.node.administer("GET", f"/tenants/{self.project.tenant}/statements")["items"])
         for operation in OPERATIONS.values():
             names_board = "'leaderboard'" in str((operation.parameters, operation.bodies))
             for board in [] if operation.name in FINAL else self.boards if names_board else self.boards[:1]:

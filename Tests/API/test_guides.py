@@ -51,6 +51,9 @@ class Guides(NodeTest):
     def test_inbox(self) -> None:
         self.follow("inbox", 2)
 
+    def test_run_tickets(self) -> None:
+        self.follow("run-tickets", 2)
+
     def test_attachments(self) -> None:
         self.follow("attachments", 2)
 

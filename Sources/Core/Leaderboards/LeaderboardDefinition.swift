@@ -114,7 +114,7 @@ package struct LeaderboardDefinition: Hashable, Sendable {
 
     /// Whether nodes that know only log revision 2 can't read it.
     package var needsRevision3: Bool {
-        restrictsScores || contest.standings != nil || contest.rewards.involveLevels
+        restrictsScores || contest.standings != nil || contest.runs != nil || contest.rewards.involveLevels
     }
 
     /// The time of the leaderboard's clock at a real time. Scores and seasons go by it.

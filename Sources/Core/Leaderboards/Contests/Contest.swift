@@ -8,6 +8,7 @@ package struct Contest: Hashable, Sendable {
     /// Nil if rewards can be claimed as soon as a season closes.
     package var claimHold: ClaimHold?
     package var standings: StandingsRule?
+    package var runs: RunRule?
 
     package init() {}
 
@@ -22,6 +23,7 @@ package struct Contest: Hashable, Sendable {
         for (index, group) in groups.enumerated() { group.check(&check, at: "groups[\(index)]") }
         check.expectDifferent(groups.map(\.dimension), at: "groups")
         standings?.check(&check)
+        runs?.check(&check)
         return check.problems
     }
 }

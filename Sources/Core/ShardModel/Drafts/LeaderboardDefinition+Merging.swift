@@ -27,6 +27,7 @@ extension LeaderboardDefinition {
         take(\.contest.rewards)
         take(\.contest.claimHold)
         take(\.contest.standings)
+        take(\.contest.runs)
         take(\.contest.tournament)
         if let own = contest.tournament, let new = draft.contest.tournament, let old = base.contest.tournament {
             merged.contest.tournament = own.merging(new, since: old)
@@ -47,6 +48,7 @@ extension LeaderboardDefinition {
             ("tournament", contest.tournament == new.contest.tournament),
             ("groups", contest.groups == new.contest.groups),
             ("standings", contest.standings == new.contest.standings),
+            ("runs", contest.runs == new.contest.runs),
             ("expire", expiry.idleDays == new.expiry.idleDays && expiry.seasonsKept == new.expiry.seasonsKept),
         ]
         return fields.filter { !$0.isSame }.map(\.name)

@@ -3,7 +3,8 @@ package import Leaderboards
 // A contest and its rules, in definitions: the properties in the order below, as `ByteWriter+Values.swift` writes them.
 // Later options extend a flag, so rules without them keep their bytes and older versions reject rules with them:
 //
-//   contest     flag of the tournament, plus twice the claim hold, plus 8 if standings follow the groups
+//   contest     flag of the tournament, plus twice the claim hold, plus 8 if standings follow the groups,
+//               plus 16 if the rule of runs comes last
 //   tournament  flag for joining, plus 2 if it closes after its duration
 //   reward      flag of the league, plus 2 if a minimum score follows the prize, plus 4 if a scope comes last
 //   leagues     have no flag: with a minimum score, they begin with an empty list of names and that score
@@ -11,23 +12,26 @@ package import Leaderboards
 extension Contest: ByteCoded {
     package func write(to writer: inout ByteWriter) {
         builds.write(to: &writer)
-        writer.write(flag: tournament != nil, option: (claimHold?.rawValue ?? 0) | (standings == nil ? 0 : 4))
+        let extras: UInt8 = (standings == nil ? 0 : 4) | (runs == nil ? 0 : 8)
+        writer.write(flag: tournament != nil, option: (claimHold?.rawValue ?? 0) | extras)
         tournament?.write(to: &writer)
         rewards.write(to: &writer)
         groups.write(to: &writer)
         standings?.write(to: &writer)
+        runs?.write(to: &writer)
     }
 
     package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         self.init()
         builds = try reader.readValue()
-        let (hasTournament, option) = try reader.readFlag(optionMax: 7)
+        let (hasTournament, option) = try reader.readFlag(optionMax: 15)
         guard option & 3 <= ClaimHold.allCases.count else { throw .invalid("flag") }
         claimHold = ClaimHold(rawValue: option & 3)
         if hasTournament { tournament = try Tournament(from: &reader) }
         rewards = try reader.readValue()
         groups = try reader.readValue()
         if option & 4 != 0 { standings = try StandingsRule(from: &reader) }
+        if option & 8 != 0 { runs = try RunRule(from: &reader) }
     }
 }
 
@@ -127,6 +131,20 @@ extension StandingsRule: ByteCoded {
         points = values
     }
 }
+
+extension RunRule: FieldCoded {
+    package static let layout = Layout(Self.init).then(
+        .flag(\.isRequired), .value(\.seed), .optionalText(\.window), .count(\.ticketSeconds),
+        .optional(\.verification))
+}
+
+extension RunRule.Verification: FieldCoded {
+    package static let layout = Layout(Self.init).then(
+        .value(\.verifier), .optionalCount(\.topCount), .count(\.waitSeconds))
+}
+
+extension RunRule.Seed: ByteCodedCase {}
+extension RunRule.Verifier: ByteCodedCase {}
 
 extension ByteWriter {
     fileprivate mutating func write(flag: Bool, option: UInt8) { write(option << 1 | UInt8(flag ? 1 : 0)) }

@@ -7,13 +7,14 @@ import Leaderboards
 //             leaderboard, user, metadata, attributes, request key: varint place in the texts, varint length
 //             the score
 //             u8 flags: 1 and i64 milliseconds when it was reached; 2 and place and length of its terms;
-//             4 and the same of its attachment; 8 and varint age in milliseconds
+//             4 and the same of its attachment; 8 and varint age in milliseconds;
+//             16 and place and length of its ticket
 //             varint line
 extension SubmissionBatch: ByteCoded {
     private static let texts: [any WritableKeyPath<Submission, Submission.Slice> & Sendable] = [
         \.leaderboard, \.user, \.metadata, \.attributes, \.requestKey,
     ]
-    static let allTexts = texts + [\Submission.terms, \Submission.attachment]
+    static let allTexts = texts + [\Submission.terms, \Submission.attachment, \Submission.ticket]
 
     package func write(to writer: inout ByteWriter) {
         writer.writeRun(textsWithTrailer)
@@ -24,11 +25,13 @@ extension SubmissionBatch: ByteCoded {
             var flags: UInt8 = (submission.at == nil ? 0 : 1) | (submission.terms.isEmpty ? 0 : 2)
             if !submission.attachment.isEmpty { flags |= 4 }
             if submission.ageMilliseconds != nil { flags |= 8 }
+            if !submission.ticket.isEmpty { flags |= 16 }
             writer.write(flags)
             if let at = submission.at { writer.write(at.milliseconds) }
             if !submission.terms.isEmpty { write(submission.terms, to: &writer) }
             if !submission.attachment.isEmpty { write(submission.attachment, to: &writer) }
             if let age = submission.ageMilliseconds { writer.writeVarint(UInt64(age)) }
+            if !submission.ticket.isEmpty { write(submission.ticket, to: &writer) }
             writer.writeVarint(submission.line)
         }
     }
@@ -46,8 +49,9 @@ extension SubmissionBatch: ByteCoded {
             if flags & 8 != 0 {
                 submission.ageMilliseconds = Int64(try reader.readCount(atMost: Int(Submission.ageMillisecondsMax)))
             }
+            if flags & 16 != 0 { submission.ticket = try readSlice(&reader) }
             submission.line = try reader.readVarint()
-            guard flags < 16, isWellFormed(submission) else { throw .invalid("submission") }
+            guard flags < 32, isWellFormed(submission) else { throw .invalid("submission") }
             submissions.append(submission)
         }
         if count > 1, submissions.contains(where: { !$0.attachment.isEmpty }) { throw .invalid("attachment") }

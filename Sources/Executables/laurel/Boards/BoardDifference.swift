@@ -26,7 +26,9 @@ struct BoardDifference {
             )
         }
         tournament(old[field: "tournament"], new[field: "tournament"])
-        for name in ["title", "builds", "rewards", "hold_claims", "groups", "standings", "max_attachment_bytes"] {
+        for name in [
+            "title", "builds", "rewards", "hold_claims", "groups", "standings", "runs", "max_attachment_bytes",
+        ] {
             compare(name, old[field: name], new[field: name], isPossible: true)
         }
     }

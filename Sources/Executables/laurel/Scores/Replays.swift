@@ -36,8 +36,7 @@ struct Replays: AsyncParsableCommand {
         private func reportChanges(from old: JSONValue, to new: JSONValue) {
             for name in [
                 "rewards", "hold_claims", "tournament", "groups", "expire", "dimensions", "max_attachment_bytes",
-                "standings",
-                "standings",
+                "standings", "runs",
             ]
             where old[field: name] != new[field: name] {
                 let change = "\(name) from \(old[field: name]) to \(new[field: name])"

@@ -12,6 +12,7 @@ extension Contest {
             ("hold_claims", claimHold.map { word($0, DefinitionWords.claimHolds) }),
             ("groups", groups.isEmpty ? nil : .array(groups.map(\.json))),
             ("standings", standings?.json),
+            ("runs", runs?.json),
         ]
         return all.compactMap { name, value in value.map { JSONValue.Member(name, $0) } }
     }
@@ -62,6 +63,23 @@ extension StandingsRule {
     fileprivate var json: JSONValue {
         let json: JSONValue = ["dimension": .string(dimension), "by": word(points != nil, DefinitionWords.standings)]
         return json.adding("points", points.map { .array($0.map(JSONValue.count)) })
+    }
+}
+
+extension RunRule {
+    fileprivate var json: JSONValue {
+        let json: JSONValue = ["required": .boolean(isRequired), "seed": word(seed, DefinitionWords.seeds)]
+        return json.adding("window", window.map(JSONValue.string)).adding("ticket_seconds", .count(ticketSeconds))
+            .adding("verify", verification?.json)
+    }
+}
+
+extension RunRule.Verification {
+    fileprivate var json: JSONValue {
+        [
+            "by": word(verifier, DefinitionWords.verifiers), "top": topCount == nil ? .string("all") : .count(topCount),
+            "wait_seconds": .count(waitSeconds),
+        ]
     }
 }
 

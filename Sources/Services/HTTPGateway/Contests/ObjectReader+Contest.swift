@@ -16,6 +16,7 @@ extension ObjectReader {
         definition.contest.groups = objects("groups", countMax: LeaderboardDefinition.dimensionCountMax) { $0.group() }
         let levels = definition.runDimensions.count == 1 ? definition.runDimensions.first : nil
         definition.contest.standings = object("standings") { $0.standings(across: levels) }
+        definition.contest.runs = object("runs") { $0.runs(in: window) }
         if definition.cohortWindow != nil, !definition.dimensions.contains(Tournament.cohortDimension) {
             definition.dimensions.append(Tournament.cohortDimension)
         }
@@ -77,6 +78,25 @@ extension ObjectReader {
         let isByPoints = choice("by", DefinitionWords.standings) ?? (points != nil)
         if !isByPoints, points != nil { problem("points", .invalidValue, "Standings by sum have no points.") }
         return StandingsRule(dimension: dimension, points: isByPoints ? points ?? [] : nil)
+    }
+
+    private func runs(in window: String) -> RunRule {
+        var rule = RunRule()
+        rule.isRequired = flag("required")
+        rule.seed = choice("seed", DefinitionWords.seeds) ?? rule.seed
+        rule.window = text("window") ?? (rule.seed == .season ? window : nil)
+        rule.ticketSeconds = integer("ticket_seconds") ?? rule.ticketSeconds
+        rule.verification = object("verify") { $0.verification() }
+        return rule
+    }
+
+    private func verification() -> RunRule.Verification {
+        var rule = RunRule.Verification()
+        rule.verifier = choice("by", DefinitionWords.verifiers) ?? rule.verifier
+        let top = take("top")
+        rule.topCount = top == .string("all") ? nil : integer(top, at: "top") ?? rule.topCount
+        rule.waitSeconds = integer("wait_seconds") ?? rule.waitSeconds
+        return rule
     }
 
     /// In the column's type, so that `10` and `10.0` make equal definitions.

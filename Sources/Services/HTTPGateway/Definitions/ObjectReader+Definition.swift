@@ -25,6 +25,8 @@ enum DefinitionWords {
     /// Whether places earn points.
     static let standings = [("sum", false), ("points", true)]
     static let claimHolds: [(String, ClaimHold)] = [("reviews", .reviews), ("confirmation", .confirmation)]
+    static let seeds: [(String, RunRule.Seed)] = [("fresh", .fresh), ("season", .season)]
+    static let verifiers: [(String, RunRule.Verifier)] = [("server", .server), ("moderator", .moderator)]
 }
 
 /// Reads a leaderboard's definition from JSON, and reports all of its mistakes together.

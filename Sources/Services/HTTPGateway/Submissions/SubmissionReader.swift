@@ -25,8 +25,37 @@ struct SubmissionReader {
         }
     }
 
+    /// Reads the body that starts a run: the `user` and `dimensions` of its future score.
+    func readStart(_ bytes: UnsafeRawBufferPointer, into batch: inout SubmissionBatch) throws(JSONError) -> Submission {
+        var (scanner, submission, seen, isFirst) = (JSONScanner(bytes), Submission(), UInt16(0), true)
+        try scanner.beginObject()
+        while let name = try scanner.nextName(&isFirst) {
+            guard let field = Field(name), field == .user || field == .dimensions else {
+                throw JSONError(.unknownField, at: name.string, "A run starts with only user and dimensions.")
+            }
+            guard seen & field.bit == 0 else {
+                throw JSONError(.duplicateField, at: field.name, "The field occurs twice.")
+            }
+            seen |= field.bit
+            do {
+                if field == .user {
+                    submission.user = try user(scanner.string(), &batch)
+                } else if scanner.isAtNull() {
+                    try scanner.null()
+                } else {
+                    submission.attributes = try dimensions(&scanner, &batch)
+                }
+            } catch {
+                throw error.inField(field.name)
+            }
+        }
+        try scanner.finish()
+        try require(.user, seen)
+        return submission
+    }
+
     private enum Field: UInt8 {
-        case leaderboard, user, score, scores, at, age, metadata, dimensions, attachment, build, `operator`, `if`
+        case leaderboard, user, score, scores, at, age, metadata, dimensions, attachment, build, `operator`, `if`, run
 
         @inline(__always)
         init?(_ name: JSONString) {
@@ -41,6 +70,7 @@ struct SubmissionReader {
             case 10 where name.equals("attachment"): self = .attachment
             case 11 where name.equals("leaderboard"): self = .leaderboard
             case 2 where name.equals("if"): self = .if
+            case 3 where name.equals("run"): self = .run
             case 5 where name.equals("build"): self = .build
             case 8 where name.equals("operator"): self = .operator
             default:
@@ -132,6 +162,7 @@ struct SubmissionReader {
         case .attachment:
             submission.attachment = try AttachmentField.read(
                 scanner.string(), into: &batch, isAllowed: allowsAttachment)
+        case .run: submission.ticket = try ticket(scanner.string(), &batch)
         case .build, .operator, .if:
             var terms = batch.terms(of: submission)
             switch field {
@@ -211,6 +242,14 @@ extension SubmissionReader {
             return Column.Value(try scanner.number())
         }
         return try scanner.string().number()
+    }
+
+    private func ticket(_ text: JSONString, _ batch: inout SubmissionBatch) throws(JSONError) -> Submission.Slice {
+        // An empty one would pass for a score without a ticket.
+        guard (1...IssuedTicket.textByteCountMax).contains(text.raw.count), !text.isCut else {
+            throw JSONError(.invalidValue, "Send the ticket exactly as you received it when the run started.")
+        }
+        return batch.append(text.decoded())
     }
 
     private func age(_ number: JSONNumber) throws(JSONError) -> Int64 {

@@ -164,6 +164,7 @@ package struct IdempotencyKeys {
         hasher.combine(UInt64(bitPattern: submission.at?.milliseconds ?? .min))
         if !submission.terms.isEmpty { hasher.combine(checksum(ofBuffer: bytes[submission.terms])) }
         if !submission.attachment.isEmpty { hasher.combine(checksum(ofBuffer: bytes[submission.attachment])) }
+        if !submission.ticket.isEmpty { hasher.combine(checksum(ofBuffer: bytes[submission.ticket])) }
         return hasher.finalize().low
     }
 

@@ -1,0 +1,159 @@
+import Cryptography
+package import Leaderboards
+package import ShardModel
+
+/// Issues the tickets of runs, and lets each count once. Only used tickets are stored, without their players.
+///
+/// Invariant: a leaderboard that has a signing key also has every unexpired ticket that was used with that key. So
+/// whatever may lose used tickets drops the key, and a clear leaves both with the old copy.
+package struct RunTickets {
+    let shard: Shard
+
+    /// How many random numbers `issue` needs: an id and two keys of 256 bits.
+    package static let randomCount = 9
+    /// Allows for a game that rounds its times up, and for the clock of a new owner.
+    private static let toleranceSeconds = 1.0
+    private static let growth = Holdings(storedBytes: TicketNote.usedByteCount)
+
+    /// Logs nothing once the leaderboard has its keys. Its own seed can't replace them, because hashes reveal that.
+    package func issue(
+        to user: [UInt8], attributes: [UInt8], in key: LeaderboardKey, random: [UInt64],
+        into record: inout RecordBuilder
+    ) throws(Refusal) -> IssuedTicket {
+        precondition(random.count == Self.randomCount)
+        let whole = try shard.resident(key, at: record.time)
+        guard whole.kind == .leaderboard, let rule = whole.form.definition.contest.runs else {
+            throw .objection(.noRuns)
+        }
+        let levels = try attributes.withBytes { bytes throws(Refusal) in try playableLevels(bytes, of: whole) }
+        let now = whole.time(at: record.time)
+        let season = seedSeason(of: whole, at: now)
+        if rule.seed == .season, season?.closesAt ?? now <= now { throw .unknownSeason }
+
+        for (note, numbers) in [(TicketNote.seedKey, random[1..<5]), (TicketNote.signingKey, random[5...])]
+        where whole.members.notes[note] == nil {
+            guard shard.mayWrite(revision: 3) else { throw .objection(.olderNodes) }
+            shard.setNote(note, numbers.withUnsafeBytes { Array($0) }, in: whole, &record)
+        }
+        let end = min(now.advanced(by: .seconds(rule.ticketSeconds)), season?.closesAt ?? .never)
+        var ticket = Ticket(id: RunID(value: random[0]), startedAt: now, expiresAt: end)
+        guard let text = user.withUnsafeBytes({ ticket.sign(for: $0, on: levels, season: season?.name, in: whole) })
+        else { preconditionFailure("the keys were just stored") }
+        return IssuedTicket(id: ticket.id, text: text, seed: ticket.seed, expiresAt: end)
+    }
+
+    /// Checks a score's ticket without using it up, and dates the score within the run. Nil if it has and needs none.
+    ///
+    /// - Parameter isChecked: false if the score has passed its trial, so that quotas no longer stop it
+    @inline(never)
+    func check(
+        _ bytes: UnsafeRawBufferPointer, for operation: inout SubmissionOperation, isFromPlayer: Bool,
+        isChecked: Bool = true, in whole: Leaderboard, at time: Timestamp
+    ) throws(Refusal) -> Ticket? {
+        if bytes.isEmpty {
+            if isFromPlayer, whole.form.definition.contest.runs?.isRequired == true { throw .objection(.runRequired) }
+            return nil
+        }
+        guard let rule = whole.form.definition.contest.runs else { throw .objection(.noRuns) }
+        let (text, now) = (String(decoding: bytes, as: UTF8.self), whole.time(at: time))
+        // Calendars get no arbitrary time, although the signature can only be checked with the season.
+        guard let decoded = Cryptography.bytes(ofBase64URL: text),
+            var ticket = try? Ticket.decode(decoded.dropLast(Ticket.signatureByteCount)),
+            ticket.startedAt.milliseconds >= 0, ticket.startedAt <= now.advanced(by: shard.settings.futureTolerance)
+        else { throw .objection(.runInvalid) }
+        let (season, levels) = (seedSeason(of: whole, at: ticket.startedAt), whole.parts(of: operation.attributes))
+        guard rule.seed == .fresh || season != nil,
+            let expected = ticket.sign(for: operation.user, on: levels, season: season?.name, in: whole),
+            MAC.secret(expected, matches: text)
+        else { throw .objection(.runInvalid) }
+        guard now < min(ticket.expiresAt, season?.closesAt ?? .never) else { throw .objection(.runExpired) }
+        guard whole.members.notes[TicketNote.used(ticket)] == nil else { throw .objection(.runUsed) }
+
+        let ageSeconds = Double(max(0, now.milliseconds - ticket.startedAt.milliseconds)) / 1000 + Self.toleranceSeconds
+        for column in 0..<operation.score.count {
+            guard let units = whole.form.definition.notations[column]?.format?.unitsPerSecond else { continue }
+            if operation.score.value(column).double > ageSeconds * units { throw .objection(.runTooFast) }
+        }
+        if isChecked {
+            try share(of: operation, in: whole, at: time)?.require(Self.growth, keepingReserve: false)
+            try whole.account?.require(Self.growth)
+        }
+        operation.at = min(max(operation.at, ticket.startedAt), season?.lastInstant ?? .never)
+        return ticket
+    }
+
+    /// Uses a ticket up, once its score is entered or waits for a verdict.
+    func spend(
+        _ ticket: Ticket, for operation: SubmissionOperation, in whole: Leaderboard, into record: inout RecordBuilder
+    ) {
+        shard.setNote(TicketNote.used(ticket), [], in: whole, &record)
+        share(of: operation, in: whole, at: record.time)?.charge(.init(holdings: Self.growth), in: whole)
+    }
+
+    /// Returns how many minutes of used tickets it has removed.
+    func forgetExpired(in whole: Leaderboard, into record: inout RecordBuilder) -> Int {
+        var count = 0
+        while let due = whole.nextTicketSweep, due <= whole.time(at: record.time), record.hasRoomForDueWork {
+            shard.setNote(TicketNote.used(expiringBy: due), nil, in: whole, &record)
+            count += 1
+        }
+        return count
+    }
+
+    private func share(of operation: SubmissionOperation, in whole: Leaderboard, at time: Timestamp) -> StorageShare? {
+        shard.quotas.share(of: operation.user, from: operation.network, in: whole, at: time)
+    }
+
+    /// Refuses now what would refuse the score, so that nobody plays in vain.
+    private func playableLevels(_ attributes: UnsafeRawBufferPointer, of whole: Leaderboard) throws(Refusal)
+        -> [LeaderboardPart]
+    {
+        try shard.check(attributes, whole, .usual)
+        let levels = whole.parts(of: attributes)
+        for level in levels where whole.storedLevel(level.value, of: level.dimension)?.settings?.isRetired == true {
+            throw .objection(.levelRetired)
+        }
+        return levels
+    }
+
+    /// Nil if seeds are fresh, or the window has no season at that time.
+    private func seedSeason(of whole: Leaderboard, at time: Timestamp)
+        -> (name: SeasonName, lastInstant: Timestamp, closesAt: Timestamp)?
+    {
+        guard let name = whole.form.definition.contest.runs?.window,
+            let window = whole.form.definition.windows.first(where: { $0.name == name }),
+            let season = whole.season(of: window, at: time), season.contains(time)
+        else { return nil }
+        let slot = whole.index(ofSeasonAt: time, window: name).map { whole.seasons[$0] }
+        // The slot of a backfill closes after the grace period.
+        let closesAt = min(window.closing(of: season) ?? .never, slot?.closesAt ?? .never)
+        let lastInstant = Timestamp(milliseconds: (season.end ?? .never).milliseconds - 1)
+        return (SeasonName(window: name, id: season.id), lastInstant, slot?.isClosed == true ? time : closesAt)
+    }
+
+    private func revokeAll(in whole: Leaderboard, _ record: inout RecordBuilder) {
+        guard whole.hasNotes else { return }
+        shard.removeNotes(TicketNote.signingKey, of: whole, &record)
+        shard.removeNotes(TicketNote.allUsed, of: whole, &record)
+    }
+}
+
+extension RunTickets: ShardComponent {
+    static var storage: [ComponentStorage] { [.notes(["\u{D8}": nil, "\u{D9}": nil, "\u{DA}": nil])] }
+    static let payer = Payer.project
+
+    func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) {
+        switch event {
+        case .redefinition(let whole, let definition), .reranking(let whole, let definition):
+            // Without the rule, nothing would remove the used tickets.
+            if definition.contest.runs == nil { revokeAll(in: whole, &record) }
+        case .partialRestore(let restore):
+            // The backup doesn't know which tickets were used after it.
+            revokeAll(in: restore.whole, &record)
+        case .creation, .deletion, .undeletion, .erasure, .selfErasure, .projectErasure, .purge:
+            break
+        }
+    }
+
+    func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {}
+}

@@ -1,0 +1,73 @@
+import Cryptography
+import Leaderboards
+import ShardModel
+
+/// Proves when a run began. Its times are those of the leaderboard's clock.
+///
+/// Its text is the Base64 of its layout and a signature. The signature also covers the leaderboard, the player, the level
+/// and the seed, which the shard derives again from the score.
+struct Ticket: FieldCoded {
+    let id: RunID
+    let startedAt: Timestamp
+    let expiresAt: Timestamp
+    /// 32 hex digits.
+    var seed = ""
+
+    static let layout = Layout(
+        { Self(id: $0, startedAt: $1, expiresAt: $2) }, .value(\.id), .time(\.startedAt), .time(\.expiresAt))
+
+    /// Leaves no spare bits in the text.
+    static let signatureByteCount = 18
+
+    /// Derives the seed, and returns the text. Nil if the leaderboard has no secrets.
+    ///
+    /// - Parameter season: nil for a fresh seed
+    mutating func sign(
+        for user: UnsafeRawBufferPointer, on levels: [LeaderboardPart], season: SeasonName?, in whole: Leaderboard
+    ) -> String? {
+        let notes = whole.members.notes
+        guard let seedKey = notes[TicketNote.seedKey], let signingKey = notes[TicketNote.signingKey] else { return nil }
+        var source = ByteWriter()
+        source.writeRuns(season.map { [$0.window, $0.id] } ?? [id.description])
+        seed = Array(HMAC.code(of: source.bytes, key: seedKey).bytes.prefix(16)).hexadecimal
+
+        var signed = ByteWriter()
+        write(to: &signed)
+        signed.writeRuns([whole.key.project, whole.key.id, seed])
+        signed.writeRun(user)
+        for dimension in whole.form.definition.dimensions {
+            signed.writeRuns(levels.filter { $0.dimension == dimension }.map(\.value))
+        }
+        return base64URL(encoded + HMAC.code(of: signed.bytes, key: signingKey).bytes.prefix(Self.signatureByteCount))
+    }
+}
+
+enum TicketNote {
+    /// Apart from the signing key, so that a season keeps its seed when tickets are revoked.
+    static let seedKey: [UInt8] = [0xD8]
+    static let signingKey: [UInt8] = [0xD9]
+    static let allUsed: [UInt8] = [0xDA]
+
+    /// An empty note: the minute by which the ticket expires, in four big-endian bytes, and its id.
+    static func used(_ ticket: Ticket) -> [UInt8] { used(expiringBy: ticket.expiresAt) + ticket.id.encoded }
+
+    /// The prefix of one minute's notes.
+    static func used(expiringBy time: Timestamp) -> [UInt8] {
+        let minute = UInt32(clamping: (time.milliseconds + 59_999) / 60_000)
+        return allUsed + withUnsafeBytes(of: minute.bigEndian) { Array($0) }
+    }
+
+    /// The key and two lengths.
+    static let usedByteCount = 15
+}
+
+extension Leaderboard {
+    /// When the next used tickets can be forgotten, by its own clock.
+    var nextTicketSweep: Timestamp? {
+        guard form.definition.contest.runs != nil, hasNotes, let key = members.notes.firstKey(from: TicketNote.allUsed),
+            key.starts(with: TicketNote.allUsed)
+        else { return nil }
+        let minute: Int64 = key.dropFirst().prefix(4).reduce(0) { $0 << 8 | Int64($1) }
+        return Timestamp(milliseconds: minute * 60_000)
+    }
+}

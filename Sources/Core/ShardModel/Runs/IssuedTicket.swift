@@ -1,0 +1,21 @@
+package import Leaderboards
+
+/// What a player gets at the start of a run.
+package struct IssuedTicket: Hashable, Sendable, FieldCoded {
+    package let id: RunID
+    /// The score carries it as `run`.
+    package let text: String
+    /// 32 hex digits.
+    package let seed: String
+    /// By the leaderboard's clock.
+    package let expiresAt: Timestamp
+
+    package init(id: RunID, text: String, seed: String, expiresAt: Timestamp) {
+        (self.id, self.text, self.seed, self.expiresAt) = (id, text, seed, expiresAt)
+    }
+
+    /// Leaves room for longer formats.
+    package static let textByteCountMax = 512
+
+    package static let layout = Layout(Self.init, .value(\.id), .text(\.text), .text(\.seed), .time(\.expiresAt))
+}

@@ -19,6 +19,8 @@ EVERYTHING: Document = {
                 {"name": "round", "cron": "0 12 * * 1"}, {"name": "copies", "every": "month", "snapshots": 6}],
     "dimensions": [{"name": "clan", "values": ["a, b", " c"]}, {"name": "car", "of": "run", "values": ["red", "sky blue"]}],
     "max_attachment_bytes": 500, "expire": {"idle_days": 90, "seasons_kept": 8},
+    "runs": {"required": True, "seed": "season", "window": "round", "ticket_seconds": 600,
+             "verify": {"by": "moderator", "top": "all", "wait_seconds": 86400}},
     "groups": [{"dimension": "clan", "score": "average", "top": 4, "switching": "next_season"}],
     "tournament": {"window": "round", "join_required": True, "capacity": 500, "attempts": 3, "cohort_size": 20, "match": "clan",
                    "join_seconds": 43200, "duration_seconds": 194400, "play_seconds": 1800, "close_after_duration": True,
@@ -44,6 +46,8 @@ STEPS = [
         "duration_seconds": "2d 6h", "play_seconds": "30m", "close_after_duration": "duration"}),
     ("add-tournament-0-leagues-0", "tournament-0-leagues-0-", {
         "names": "wood, iron", "promote": "2", "demote": "1", "idle_seasons": "3", "min_score": "1:30"}),
+    ("add-runs-0", "runs-0-", {"required": "yes", "seed": "season", "ticket_seconds": "10m"}),
+    ("add-runs-0-verify-0", "runs-0-", {"window": "2", "verify-0-by": "moderator", "verify-0-top": "", "verify-0-wait_seconds": "1d"}),
     ("add-rewards-0", "rewards-0-", {
         "name": "top", "share": "yes", "percent": "2.5", "league": "iron", "min_score": "1:05.25",
         "items-0-name": "hat", "items-0-value": "<é&>"})]

@@ -55,6 +55,8 @@ struct Route: Sendable {
         Route(get: "/leaderboards/*/import", page: ImportPage.self, post: "/leaderboards/*/import"),
         Route(get: "/leaderboards/*/public", page: PublicationPage.self, post: "/leaderboards/*/public"),
         Route(get: "/leaderboards/*/attachment", page: AttachmentDownload.self),
+        Route(get: "/leaderboards/*/runs", page: RunQueuePage.self, post: "/leaderboards/*/runs"),
+        Route(get: "/leaderboards/*/runs/attachment", page: RunDownload.self),
         Route(get: "/leaderboards/*/levels", page: LevelsPage.self),
         Route(get: "/leaderboards/*/level", page: LevelEditorPage.self, post: "/leaderboards/*/level"),
         Route(get: "/leaderboards/*/clear", page: ClearPage.self, post: "/leaderboards/*/clear"),

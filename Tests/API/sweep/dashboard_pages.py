@@ -80,6 +80,7 @@ class DashboardPages:
         self.project.require("POST", "/v1/scores/update", {"leaderboard": "ghosts", "user": "ghost", "score": 1, "attachment": "Z2hvc3Q="})
         self.crawl([link(f"{self.home}/leaderboards/ghosts/attachment?user=ghost")])
         self.project.require("DELETE", "/v1/leaderboards/ghosts")
+        self.sweep_runs()
         held = self.held_result()
         forms = self.crawl([held, *pages, link("/service"), link("/p"), link(f"{self.home}/plan/current")])
         # Pages offer these only after deliveries have failed, or on a node of a cluster.
@@ -107,6 +108,17 @@ class DashboardPages:
         return [*(f"{method} {path}" for method in ("GET", "POST") for path in (*TENANT_PAGES, self.customer)),
                 *(f"GET /p/*{route}" for route in PAGES), *(f"POST /p/*{route}" for route in TARGETS),
                 *(f"do={action}" for action in ACTIONS if action not in ACCOUNT_ACTIONS | CLUSTER_ACTIONS | STRIPE_ACTIONS | CLAIM_ACTIONS)]
+
+    def sweep_runs(self) -> None:
+        """Each verdict is final, so it gets a run of its own."""
+        self.project.require("POST", "/v1/leaderboards", {"id": "moderated", "runs": {"verify": {"by": "moderator"}}})
+        queue = f"{self.home}/leaderboards/moderated/runs"
+        for action in ("accept", "reject"):
+            score = {"leaderboard": "moderated", "user": action, "score": 1, "attachment": "Z2hvc3Q="}
+            run = self.node.public.require(token(action, project=self.project.id), "POST", "/v1/scores/update", score)["run"]
+            self.crawl([link(f"{queue}/attachment?run={run}")])
+            self.submit(Form("POST", queue, {"do": action, "run": run, "reason": "Spliced", "place": "state=review"}))
+        self.project.require("DELETE", "/v1/leaderboards/moderated")
 
     def sweep_tenant(self) -> None:
         """Visits only the project's own tenant, and undoes a suspension before the next form."""

@@ -224,7 +224,7 @@ extension RealProcess {
                 let month = try charge(node)
                 try node.run("members", "add", "--tenant", "default", "--email", "mira@example.com", "--role", "owner")
                 let paths = [
-                    "", "/leaderboards", "/leaderboards/race", "/leaderboards/race/end",
+                    "", "/leaderboards", "/leaderboards/race", "/leaderboards/race/end", "/leaderboards/race/runs",
                     "/leaderboards/race/rules?see=1&highest=9000",
                     "/leaderboards/race/replay", "/leaderboards/race/contest", "/leaderboards/race/display", "/names",
                     "/player?user=cheat", "/player", "/review", "/review/rules", "/review/rules/race", "/hidden",

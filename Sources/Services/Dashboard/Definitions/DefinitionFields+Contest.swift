@@ -142,7 +142,7 @@ extension DefinitionFields {
         if isShare { reward.rank = nil } else { reward.millionths = nil }
     }
 
-    private func window(_ name: inout String, among windows: References) {
+    func window(_ name: inout String, among windows: References) {
         let advice = windows.isEmpty ? "Add seasons or an event first." : nil
         if let advice { form.fail("window", advice) }
         form.shown(if: windows.count != 1) { form.select("window", "Window", &name, windows, hint: advice) }

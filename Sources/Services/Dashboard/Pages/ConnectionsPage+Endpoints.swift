@@ -10,7 +10,8 @@ import UseCases
 extension ConnectionsPage {
     private static let choices = [
         (types: "season.closed", words: "Ended seasons"), (types: "leader.changed", words: "New leaders"),
-        (types: "level.leader_changed", words: "New leaders of levels"), (types: "", words: "All events"),
+        (types: "level.leader_changed", words: "New leaders of levels"),
+        (types: WebhookEndpoint.runType, words: "Runs to verify"), (types: "", words: "All events"),
     ]
 
     static let formats = [

@@ -91,7 +91,7 @@ struct LeaderboardPage: DashboardPage {
                 <section><h2>Find a player</h2>
                   <form class="input joined" action="\(boardPath)"><label class="unseen" for="who">Name or ID</label>\(hiddenInputs(board.fields))
                   <input id="who" name="user" value="\(wanted.map { displayName(of: $0) ?? $0 } ?? "")" placeholder="Name or ID" autocomplete="off"><button class="button">Find</button></form></section>
-                \(records)\(dimensionFilter(definition, board, at: boardPath))\(marks())
+                \(runsLink)\(records)\(dimensionFilter(definition, board, at: boardPath))\(marks())
                 <section><h2>Scoring</h2><p>\(definition.shownInSentences)</p>\(expiry(definition))\(missingSnapshots(summary.description))\(mayChange ? "<p><a href=\"\(boardPath)/rules\">Change the rules</a>, or preview the ranking with <a href=\"\(boardPath)/replay\">other rules</a></p>\(displayLink)" : nil)</section>
                 <section><h2>Results</h2><p class="links"><a href="\(boardPath)/end">Preview the winners</a></p><p class="links"><a href="\(boardPath)/contest">Rewards, groups and upcoming seasons</a></p>\(winnersLink)</section>
                 \(publication())
@@ -100,6 +100,12 @@ struct LeaderboardPage: DashboardPage {
             </div>
             \(done(place))\(changeDone())\(endDone())\(publicationDone())
             """)
+    }
+
+    private var runsLink: HTML? {
+        summary.definition.contest.runs?.verification.map { _ in
+            "<section><h2>Verified runs</h2><p><a href=\"\(runsPath(of: id))\">View the queue</a></p></section>"
+        }
     }
 
     private var displayLink: HTML? {

@@ -30,6 +30,7 @@ struct PlayerPage: DashboardPage {
     let block: PlayerMark?
     let guests: [SourceGuest]
     let social: Social
+    let runs: [PlayerRuns]
 
     struct Standing: Sendable {
         var board: LeaderboardDescription
@@ -68,8 +69,9 @@ struct PlayerPage: DashboardPage {
         let guests =
             context.mayChange ? try await context.actions.guests(fromSourceOf: bytes, by: context.principal) : []
         let social = try await Social(context, of: bytes)
+        let runs = try await PlayerRuns.load(context, of: bytes, on: boards.items + recent)
         let hasAccount =
-            devices?.devices.isEmpty == false || block != nil || !social.isEmpty
+            devices?.devices.isEmpty == false || block != nil || !social.isEmpty || !runs.isEmpty
             || ["sign-out", "unblock", "reset-profile"].contains(context.query["done"])
         if bytes.mayBeLogin, let guest = linkedIDs.first, standings.isEmpty, scoreList?.scores.isEmpty ?? true {
             return try await load(guest, context)
@@ -92,7 +94,8 @@ struct PlayerPage: DashboardPage {
         return Self(
             state: context.state, name: name, events: events, boards: boards, isPartial: isPartial,
             standings: standings, trackStandings: tracks, isBanned: isBanned, hiddenOn: hiddenOn,
-            scoreList: scoreList, linkedIDs: linkedIDs, devices: devices, block: block, guests: guests, social: social)
+            scoreList: scoreList, linkedIDs: linkedIDs, devices: devices, block: block, guests: guests, social: social,
+            runs: runs)
     }
 
     func render() -> HTML {
@@ -124,7 +127,7 @@ struct PlayerPage: DashboardPage {
             <header class="field"><div class="wide"><p class="when"><a href="\(home)/players">Players</a> / <code>\(name)</code></p><h1 class="say">\(title)</h1>\(overview)\(also)\(anonymityNotice)\(blockNotice)\(links)</div></header>
             <div class="wide page split">
               <section aria-labelledby="places"><h2 id="places">Rankings</h2>\(rankings)\(partial)\(reviews)</section>
-              \(scoreList.map(section))\(devices.map(deviceSection))\(sourceSection)
+              \(runSections)\(scoreList.map(section))\(devices.map(deviceSection))\(sourceSection)
               <div class="beside">\(profileSection)\(mayChange ? actions(name, isBanned, hiddenOn) : nil)\(friendSections)\(activity)</div>
             </div>
             \(done(name))

@@ -20,6 +20,7 @@ struct ReviewPage: SimplePage {
     let evidence: [Evidence?]
     var decided: [Review]
     let names: [String: String]
+    let runs: RunNotices
     /// The leaderboards whose scores can be struck. That takes a definition and the history.
     var strikable: Set<String> = []
 
@@ -34,6 +35,7 @@ struct ReviewPage: SimplePage {
 
     init(_ context: RequestContext) async throws {
         state = context.state
+        runs = try await RunNotices(context)
         checksScores = try await Self.hasReviewRules(context)
         var own = ReviewQuery(project: context.project.id.text)
         (own.state, own.user) = (.open, (try? context.player(context.query).name).map(EventDocument.text(of:)))
@@ -61,8 +63,11 @@ struct ReviewPage: SimplePage {
             ? "<p class=\"small soft\">Showing the latest \(cases.count). More appear as you resolve these. You can also open a review from the player’s page.</p>"
             : nil
         let decided = decidedEarlier()
+        let waiting = todos(for: runs)
+        let queues = waiting.isEmpty ? nil : landmark("runs", "Runs", "<ul class=\"todos\">\(waiting)</ul>")
         let title: HTML =
             switch openReviews.count {
+            case 0 where queues != nil: "<strong>Runs</strong> are waiting for a verdict."
             case 0: "<strong>No scores</strong> need review."
             case 1: "<strong>One score</strong> needs review."
             default: "<strong>\(openReviewCount) scores</strong> need review."
@@ -71,12 +76,12 @@ struct ReviewPage: SimplePage {
             checksScores
             ? "<h2>All clear</h2><p>Suspicious scores appear here for review. They also appear on the Today page.</p><p><a href=\"\(reviewRulesAddress)\">Rules</a> determine which scores are flagged. Leaderboards without rules aren’t checked.</p>"
             : "<h2>No review rules</h2><p>\(whyUnchecked)</p>"
-        let empty: HTML? = openReviews.isEmpty ? "<section class=\"empty\">\(clear)</section>" : nil
+        let empty: HTML? = openReviews.isEmpty && queues == nil ? "<section class=\"empty\">\(clear)</section>" : nil
         let rules: HTML = " · <a href=\"\(reviewRulesAddress)\">Review rules</a>"
         return frame(
             "Review", in: "Review", scripts: ["review.js"], heading: title,
             remark: "You can undo any decision. \(hiddenLink)\(rules)",
-            "\(only)\(cases)\(more)\(empty)\(decided)",
+            "\(queues)\(only)\(cases)\(more)\(empty)\(decided)",
             overlays: decision())
     }
 

@@ -153,10 +153,14 @@ struct SeasonResultPage: DashboardPage {
         switch result.state {
         case .open:
             guard let closing else { return "These standings are provisional." }
+            let closure: HTML =
+                definition.contest.runs?.verification == nil
+                ? "and closes in a moment"
+                : "and closes when <a href=\"\(runsPath(of: id))\">its runs</a> have verdicts"
             let wait: HTML =
                 closing > definition.time(at: now)
                 ? "but late scores count until \(Words.date(closing)) at \(Words.clock(closing)) UTC"
-                : "and closes in a moment"
+                : closure
             let next = result.hold == .confirmation ? " The result can then be confirmed here." : ""
             return "The season has ended, \(wait).\(next) <a href=\"\(path)?\(board.query)\">Check again</a>"
         case .held:

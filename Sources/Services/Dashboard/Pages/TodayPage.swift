@@ -6,6 +6,7 @@ import Events
 import HTTPTypes
 import HummingbirdCore
 import Leaderboards
+import NodeCalls
 import PageParts
 import ShardModel
 
@@ -23,6 +24,7 @@ struct TodayPage: DashboardPage {
     let checksScores: Bool
     let history: HistoryPage
     let isUnprotected: Bool
+    let runs: RunNotices
 
     fileprivate static let todayBoardCountMax = 100
 
@@ -34,7 +36,8 @@ struct TodayPage: DashboardPage {
         var empty = context
         empty.state.planNotice = subscription.notice.map { "\($0.headline). \($0.text)" }
         guard !boards.isEmpty else { return NewLeaderboardPage(state: empty.state, isFirst: true) }
-        guard isPartial || boards.contains(where: { $0.description.entryCount > 0 }) else {
+        let runs = try await RunNotices(context)
+        guard isPartial || !runs.backlogs.isEmpty || boards.contains(where: { $0.description.entryCount > 0 }) else {
             return try await FirstScorePage.load(empty, boards: boards.map(\.description), isWaiting: true)
         }
         // Two weeks, and the two before.
@@ -49,7 +52,7 @@ struct TodayPage: DashboardPage {
             state: context.state, boards: boards, isPartial: isPartial, counts: counts, news: news,
             endpoints: endpoints, account: account, subscription: subscription, grace: context.admin.hooks.grace,
             checksScores: checksScores,
-            history: history, isUnprotected: context.admin.isUnprotected(context.project))
+            history: history, isUnprotected: context.admin.isUnprotected(context.project), runs: runs)
     }
 
     func render() -> HTML {
@@ -149,6 +152,7 @@ struct TodayPage: DashboardPage {
                     "\(title) suspicious", "\(state.hasMoreReviews ? "The latest are on" : "On") \(boards).",
                     openReviews.count == 1 ? "Review it" : "Review them", to: "\(home)/review", kind: "button first"))
         }
+        items += todos(for: runs)
         items += history.warnings + subscription.warnings(home: home) + planWarnings()
         guard !items.isEmpty else {
             return
@@ -254,6 +258,8 @@ enum Pulse: Resource {
     static func respond(_ context: RequestContext) async throws -> Response {
         let boards = try await context.leaderboards(after: nil, limit: TodayPage.todayBoardCountMax)
         let hasBegun = boards.next != nil || boards.items.contains { $0.entryCount > 0 }
-        return Response(status: hasBegun ? .ok : .noContent)
+        if hasBegun { return Response(status: .ok) }
+        let backlogs = try await context.service.runBacklogs(of: context.project.id.text)
+        return Response(status: backlogs.isEmpty ? .noContent : .ok)
     }
 }

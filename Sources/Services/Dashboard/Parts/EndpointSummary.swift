@@ -59,6 +59,7 @@ struct EndpointSummary {
         let names = [
             "season.closed": "ended seasons", "leader.changed": "new leaders", "top.entered": "new top entries",
             "review.opened": "new reviews", "level.leader_changed": "new leaders of levels",
+            WebhookEndpoint.runType: "runs to verify",
         ]
         return endpoint.types.map { names[$0] ?? $0 }.joined(separator: ", ")
     }
@@ -91,9 +92,11 @@ extension View {
                 delivery.attemptCount == 0
                 ? "not yet" : "\(delivery.attemptCount == 1 ? "once" : "\(delivery.attemptCount) times")"
             let took = delivery.last.map { "\($0.milliseconds) ms" } ?? ""
+            // A run is sent again for as long as it is pending.
+            let mayResend = delivery.type != WebhookEndpoint.runType
             let again: HTML? =
                 resends
-                ? "<td class=\"act\">\(button("Resend<span class=\"unseen\"> \(delivery.type)</span>", to: address, [("do", "retry"), ("event", delivery.event)], kind: "quiet"))</td>"
+                ? "<td class=\"act\">\(!mayResend ? nil : button("Resend<span class=\"unseen\"> \(delivery.type)</span>", to: address, [("do", "retry"), ("event", delivery.event)], kind: "quiet"))</td>"
                 : nil
             return """
                 <tr><th scope="row"><a href="\(address)?event=\(Form.encoded(delivery.event))"><code>\(delivery.type)</code></a>\(about)</th>\

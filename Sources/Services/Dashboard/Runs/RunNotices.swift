@@ -1,0 +1,77 @@
+import AdminUseCases
+import AsyncIO
+import ControlPlane
+import Leaderboards
+import NodeCalls
+import PageParts
+import ShardModel
+
+/// Why a leaderboard's pending runs don't reach a verifier.
+struct VerifierTrouble {
+    let board: String
+    let title: String
+    let advice: String
+    var endpoint: EndpointID?
+
+    /// Nil if they do.
+    init?(_ context: RequestContext, of board: String) async throws {
+        self.board = board
+        switch try await context.admin.verifierStatus(of: board, in: context.project.id, context.call) {
+        case .working: return nil
+        case .missing:
+            title = "No verifier is connected"
+            advice = "Add an endpoint for run.pending, unless your server fetches runs itself."
+        case .copy: (title, advice) = ("The verifier is off", "This server is a copy, so it sends no webhooks.")
+        case .paused(let id): (title, advice, endpoint) = ("The verifier is paused", "Resume its endpoint.", id)
+        case .failing(let id, let reason):
+            (title, advice, endpoint) = ("The verifier is down", "Last error: \(reason)", id)
+        }
+    }
+}
+
+/// The leaderboards of a project on which runs are waiting.
+struct RunNotices {
+    /// Those with the most work for moderators come first.
+    let backlogs: [RunBacklog]
+    let troubles: [VerifierTrouble]
+
+    private static let boardCountMax = 20
+
+    init(_ context: RequestContext) async throws {
+        let all = try await context.service.runBacklogs(of: context.project.id.text)
+        let sorted = all.sorted { ($1.reviewCount, $0.leaderboard.id) < ($0.reviewCount, $1.leaderboard.id) }
+        backlogs = Array(sorted.prefix(Self.boardCountMax))
+        let pending = Array(sorted.filter { $0.pendingCount > 0 }.prefix(Self.boardCountMax))
+        troubles = try await pending.concurrentMap { try await VerifierTrouble(context, of: $0.leaderboard.id) }
+            .compactMap(\.self)
+    }
+}
+
+extension View {
+    func todo(_ trouble: VerifierTrouble) -> HTML {
+        todoItem(
+            trouble.title,
+            "<a href=\"\(runsPath(of: trouble.board))\">Runs on \(boardLabel(trouble.board))</a> expire without a verdict. \(trouble.advice)",
+            trouble.endpoint == nil ? "View connections" : "View endpoint",
+            to: "\(home)/connections" + (trouble.endpoint.map { "/\($0.text)" } ?? ""), kind: "button first")
+    }
+
+    /// A working verifier has pending runs all the time, so they count only after five minutes.
+    func todos(for notices: RunNotices) -> [HTML] {
+        var items = notices.troubles.map(todo)
+        for backlog in notices.backlogs {
+            let board = backlog.leaderboard.id
+            func add(_ count: Int, _ verifier: String, _ state: Run.State) {
+                items.append(
+                    todoItem(
+                        "\(Words.count(count, "run is", "runs are")) waiting for \(verifier)",
+                        "On \(boardLabel(board)).", "View runs", to: "\(runsPath(of: board))?state=\(state.rawValue)"))
+            }
+            if backlog.reviewCount > 0 { add(backlog.reviewCount, "a moderator", .review) }
+            if Words.seconds(from: backlog.pendingSince ?? now, to: now) >= 300 {
+                add(backlog.pendingCount, "the verifier", .pending)
+            }
+        }
+        return items
+    }
+}

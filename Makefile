@@ -71,8 +71,9 @@ run: cli ### Install missing packages, build laureld and laurel, and start a nod
 cli: programs ## Build both programs into .build-release/bin without starting a node
 	@echo 'To use the laurel command, run:  export PATH="$(CURDIR)/$(bin):$$PATH"' >&2
 
-demo: programs ### The same with a game that explains itself, for everybody to play (data in laurel-demo)
-	exec env LAUREL_DEMO=on LAUREL_DATA_DIR=laurel-demo $(bin)/laureld $(ARGS)
+demo: programs ### The same with two games to play, one of them with verified runs (data in laurel-demo)
+	@command -v node >/dev/null || .ci/install nodejs
+	exec env LAUREL_DEMO=on LAUREL_DATA_DIR=laurel-demo node sdks/javascript/samples/verified/demo.js $(bin)/laureld $(ARGS)
 
 tree:
 	.ci/install $(packages) patchelf python3

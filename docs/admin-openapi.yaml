@@ -948,6 +948,7 @@ paths:
     post:
       operationId: testEndpoint
       summary: Send a test `season.closed` event with the current standings.
+      description: A verifier that doesn't subscribe to `season.closed` gets a test `run.pending` instead.
       requestBody: {required: false, content: {application/json: {schema: {$ref: "#/components/schemas/EndpointTest"}}}}
       responses:
         "200": {description: The event is queued for delivery., content: {application/json: {schema: {$ref: "#/components/schemas/Delivery"}}}}
@@ -996,6 +997,7 @@ paths:
     post:
       operationId: retryDelivery
       summary: Retry a delivery.
+      description: A run returns `not_possible`, because Laurel retries it for as long as it is pending.
       responses:
         "200": {description: The event is queued for delivery., content: {application/json: {schema: {$ref: "#/components/schemas/Delivery"}}}}
         default: {$ref: "#/components/responses/Problem"}
@@ -1915,7 +1917,7 @@ components:
           properties: {key: {type: string, description: The secret key. It is returned only once.}}
     EventID: {type: string, pattern: "^evt_[A-Za-z0-9_]+$", maxLength: 200}
     EndpointTypes:
-      description: The event types to send. If empty, all types are sent except score events, `top.entered`, and those of levels and standings.
+      description: The event types to send. If empty, all types are sent except score events, `top.entered`, `run.pending`, and those of levels and standings. `run.pending` makes the endpoint a verifier, whose responses decide runs.
       type: array
       items: {type: string}
     NewEndpoint:

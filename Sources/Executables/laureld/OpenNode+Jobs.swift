@@ -12,7 +12,9 @@ import RedisFrontend
 import Routing
 import SQLDatabases
 import ServiceLifecycle
+import ShardModel
 import Tenancy
+import UseCases
 import Webhooks
 
 /// Background jobs. Those of tenants and projects are spread over the nodes, and the coordinator runs the others.
@@ -147,6 +149,22 @@ extension OpenNode {
             sender.reportAttempts(to: webhookHealth)
             return sender
         }
+    }
+
+    /// Each node does this for its own shards.
+    var runSender: any Service {
+        let (node, directory, actions, warnings) = (node, control.directory, actions, warnings)
+        return RunSender(
+            sender, service: service, logger: context.logger,
+            backlogs: { await node.ownRunBacklogs().filter { directory.openProject($0.leaderboard.project) != nil } },
+            decide: { run, verdict, key, endpoint in
+                guard let project = directory.openProject(key.project),
+                    project.settings.endpoints.verifier(of: key.id)?.id == endpoint
+                else { throw ServiceError.unavailable("\(endpoint) is no longer the verifier", retryAfter: 1) }
+                let principal = Principal(verifier: endpoint, in: project)
+                try await actions.decideRun(run, verdict, on: key.id, isAutomatic: true, by: principal)
+            },
+            warn: { try await warnings?.warn(of: $0, since: $1, verifier: $2) })
     }
 
     /// Nil without a mail server.

@@ -149,7 +149,7 @@ struct OpenNode {
         services += Self.named(databaseJobs + historyJobs + retentionJobs)
         services += Self.named([settler, crossingFinisher, history == nil ? nil : backpressure, try subscriptionJob()])
         let demonstration = try await demonstrationService(isResponsible: isResponsible)
-        services += Self.named([mailer?.job, liveBoards, demonstration])
+        services += Self.named([mailer?.job, runSender, liveBoards, demonstration])
         let (http, redis) = (httpServer(), redisServer())
         let (admin, dashboard) = try adminServers(anomalies)
         let servers = [

@@ -1,4 +1,3 @@
-import AsyncIO
 import ControlPlane
 import EventHistories
 import Events
@@ -165,22 +164,14 @@ final class EndpointPost: Sendable {
         guard let body = try await history.body(of: delivery, isLate: sending.isLate, names) else {
             return .unsent("The event isn't kept any longer.", isFinal: true)
         }
-        // The receiver compares the timestamp with its own clock.
-        let now = clock.now().advanced(by: WallClock.lead)
-        let secrets = endpoint.secrets(at: now).compactMap { WebhookSecret($0) }
-        if secrets.isEmpty { return .unsent("The signing secret isn't valid.") }
-        let signatures = secrets.map { $0.signature(of: body, id: delivery.event, at: now) }
         let chat = ChatService(endpoint.format).map {
             Message.Chat(service: $0, delivery: delivery, topCount: endpoint.topCount)
         }
-        return try await messenger.send(
-            Message(
-                url: endpoint.url,
-                headers: [
-                    ("content-type", "application/json"), ("user-agent", "Laurel"), ("webhook-id", delivery.event),
-                    ("webhook-timestamp", String(now.milliseconds / 1000)),
-                    ("webhook-signature", signatures.joined(separator: " ")),
-                ], body: body, chat: chat, project: key.project))
+        var answer = try await messenger.send(
+            body, id: delivery.event, to: endpoint, of: key.project, chat: chat, at: clock.now())
+        // A test run. No later success would clear its failure, which would end in a pause.
+        if delivery.type == WebhookEndpoint.runType { answer.isFinal = true }
+        return answer
     }
 
     private func finish(_ sending: DeliveryQueue.Sending, _ answer: Answer, at now: Timestamp, jitter: Double) {

@@ -39,6 +39,7 @@ struct HTTPMessenger: Messenger {
         var answer = Answer(result: .init(status: response.status, milliseconds: milliseconds))
         let start = response.received.prefix(DeliveryAttempt.answerByteCountMax)
         answer.text = String(decoding: start.filter { $0 != 0 }, as: UTF8.self)
+        answer.body = try? response.body
         answer.retryAfter = response.header("Retry-After").flatMap { HTTPDate.time(retryAfter: $0, at: clock.now()) }
         if response.header("X-RateLimit-Remaining") == "0",
             let seconds = ClientNumber.decimal(response.header("X-RateLimit-Reset-After"), in: 0.0...3600.0)

@@ -28,20 +28,20 @@ package struct WebhookSender: Service {
     static let retryDelay = Duration.milliseconds(250)
     /// The pause after storing results, so that many share a transaction.
     private static let notingInterval = Duration.milliseconds(100)
-    private static let cleaningInterval = Duration.seconds(60)
+    static let cleaningInterval = Duration.seconds(60)
     /// How long deliveries that have ended are kept, and how many of them for each endpoint.
     private static let keptTime = Duration.seconds(7 * 86_400)
-    private static let keptCountMax = 10_000
+    static let keptCountMax = 10_000
 
     /// Also gets the notice of a paused endpoint, in a task of its own, until it succeeds.
     package var warn: Notice.Post = { _ in }
 
     private let warnings = PendingWarnings()
-    private let history: any History
+    let history: any History
     private let changes: @Sendable () -> Wakeup
-    private let endpoints: @Sendable () -> Endpoints
+    let endpoints: @Sendable () -> Endpoints
     private let share: JobShare.Source
-    private var messenger: any Messenger
+    private(set) var messenger: any Messenger
     private let names: NameDirectory
     private let clock: any NodeClock
     private let logger: Logger

@@ -13,7 +13,8 @@ extension Webhooks {
 
     struct Test: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Send the event that there would be if a season ended now, marked as a test.")
+            abstract: "Send the event that there would be if a season ended now, marked as a test.",
+            discussion: "A verifier gets a made-up run instead, and all pending runs again.")
         @OptionGroup var place: EndpointPlace
         @Option(help: "The id of the leaderboard. Default: the first one with seasons.") var leaderboard: String?
         @OptionGroup var options: AdminOptions

@@ -26,6 +26,11 @@ package struct WebhookEndpoint: Hashable, Sendable {
     package var createdAt: Timestamp
 
     package static let countMax = 20
+    /// The type of the requests for a verdict.
+    package static let runType = "run.pending"
+
+    /// Its responses decide runs, so "all types" doesn't include them.
+    package var isVerifier: Bool { format == .standard && types.contains(Self.runType) }
 
     package init(id: EndpointID, url: String, secret: String, createdAt: Timestamp) {
         self.id = id
@@ -56,6 +61,13 @@ package struct WebhookEndpoint: Hashable, Sendable {
     /// Whether it gets what happens on a leaderboard, or to the whole project if the id is empty.
     package func includes(leaderboard id: String) -> Bool {
         id.isEmpty || KeyGrant(scopes: [], leaderboards: leaderboards).includes(leaderboard: id)
+    }
+}
+
+extension [WebhookEndpoint] {
+    /// Only the oldest is asked. Otherwise the fastest of two would decide.
+    package func verifier(of leaderboard: String) -> WebhookEndpoint? {
+        first { $0.isVerifier && $0.includes(leaderboard: leaderboard) }
     }
 }
 

@@ -37,17 +37,21 @@ extension Administration {
         of event: String, to id: EndpointID, of project: ProjectID, _ call: AdminCall
     ) async throws -> Delivery {
         let delivery = try await delivery(of: event, to: id, of: project, call).delivery
+        if delivery.isRun {
+            throw AdminProblem(
+                .notPossible, "Runs are retried while they are pending. Test the endpoint to send them now.")
+        }
         try await changeStanding(of: id, in: project, "endpoint.retry", call) { store, _ in
             try await store.restart([delivery])
         }
         return try await self.delivery(of: event, to: id, of: project, call).delivery
     }
 
-    /// Sends the event that there would be if a season ended now.
+    /// Sends the event that there would be if a season ended now. A verifier gets a made-up run instead.
     package func testEndpoint(
         _ id: EndpointID, of project: ProjectID, leaderboard: String?, _ call: AdminCall
     ) async throws -> Delivery {
-        let key = try await existingEndpoint(id, of: project, .configure, call).key
+        let (_, endpoint, key) = try await existingEndpoint(id, of: project, .configure, call)
         if hooks.isCopy { throw AdminProblem(.notPossible, "This installation is a copy, so it sends no webhooks.") }
         guard let event = try await webhooks().preview(project.text, leaderboard) else {
             throw AdminProblem(
@@ -58,6 +62,7 @@ extension Administration {
             of: "evt_test_\(newID() as EndpointID)".replacing("end_", with: ""), event.type.name,
             about: EventDocument.text(of: Array(event.leaderboard.utf8)), to: key, at: nil, queuedAt: clock())
         delivery.details = "\"test\":true,\(EventMessage.data(of: event))"
+        if endpoint.isVerifier, !endpoint.hears(of: delivery.type) { delivery.becomeTestRun() }
         try await changeStanding(of: id, in: project, "endpoint.test", call) { [delivery] store, _ in
             try await store.restart([delivery])
         }
@@ -106,7 +111,7 @@ extension Administration {
             found += page.filter { delivery in
                 (replay.from.map { $0 <= delivery.queuedAt } ?? true)
                     && (replay.to.map { delivery.queuedAt < $0 } ?? true)
-                    && (replay.types.isEmpty || replay.types.contains(delivery.type))
+                    && (replay.types.isEmpty || replay.types.contains(delivery.type)) && !delivery.isRun
             }
             guard page.count == query.limit, let last = page.last else { break }
             query.after = (last.queuedAt, last.event)

@@ -5,8 +5,9 @@ import ShardModel
 package import UseCases
 
 extension EndpointEdit {
-    package static let typeNames =
+    package static let typeNames: [String] =
         EventType.listed.filter { !$0.isOutcome }.map(\.name) + TopEntry.types + Notice.Kind.allCases.map(\.rawValue)
+        + [WebhookEndpoint.runType]
 }
 
 extension ObjectReader {

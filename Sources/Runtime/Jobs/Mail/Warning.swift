@@ -1,7 +1,9 @@
 import Billing
+import ControlPlane
 import EventHistories
 import Formats
 import Leaderboards
+import ShardModel
 
 /// A notice in words.
 struct Warning {
@@ -9,6 +11,19 @@ struct Warning {
     let text: String
     /// The dashboard page to act on, relative to the project.
     let page: String
+
+    init(_ backlog: RunBacklog, since: Timestamp, verifier: WebhookEndpoint?, project: String) {
+        let cause =
+            verifier.map { "Check that your verifier at \($0.shownURL) works and that its endpoint isn't paused." }
+            ?? "No webhook endpoint receives run.pending for it. Add one, or check the program that pulls your runs."
+        let runs = backlog.pendingCount == 1 ? "1 run" : "\(Numerals.number(backlog.pendingCount)) runs"
+        subject = "Runs in \(project) are waiting for a verifier"
+        text = """
+            The leaderboard \(backlog.leaderboard.id) has \(runs) pending, and has been waiting for a verdict since \(since). \
+            \(cause) A run that expires without a verdict doesn't count.
+            """
+        page = "connections" + (verifier.map { "/\($0.id)" } ?? "")
+    }
 
     /// Nil for notices that aren't mailed.
     init?(_ notice: Notice, tenant: String, project: String) {

@@ -1,9 +1,11 @@
 package import ControlPlane
 package import EventHistories
+package import Leaderboards
 package import Logging
 import NodeCalls
+package import ShardModel
 
-/// Mails warnings about budgets, plan limits and paused webhooks to a tenant's owners and admins.
+/// Mails warnings about budgets, plan limits, paused webhooks and waiting runs to a tenant's owners and admins.
 package struct WarningMailer: Sendable {
     package typealias Store = AccountStore & ControlStore & MailQueue
 
@@ -29,18 +31,32 @@ package struct WarningMailer: Sendable {
         // Each project of a tenant has a copy of a budget's notice.
         var seen: Set<String> = []
         for notice in notices where seen.insert(notice.id).inserted {
-            guard let id = ProjectID(notice.project), let project = try await store.project(id),
-                let tenant = try await store.tenant(project.tenant),
-                let warning = Warning(
-                    notice, tenant: tenant.name, project: project.name + (project.environment == .test ? " (test)" : "")
-                )
-            else { continue }
-            let base = dashboardURL()
-            let link = base.isEmpty ? "" : "\(base)/p/\(notice.project)/\(warning.page)\n\n"
-            let footer = "You're receiving this email because you're an owner or admin of \(tenant.name)."
-            let text = "\(warning.text)\n\n\(link)\(footer)"
-            try await send(id: notice.id, on: notice.kind.rawValue, to: tenant.id, subject: warning.subject, text: text)
+            try await send(id: notice.id, on: notice.kind.rawValue, about: notice.project) {
+                Warning(notice, tenant: $0, project: $1)
+            }
         }
+    }
+
+    /// A project's incidents that begin on the same day share one mail, whichever nodes report them.
+    package func warn(of backlog: RunBacklog, since: Timestamp, verifier: WebhookEndpoint?) async throws {
+        let project = backlog.leaderboard.project
+        try await send(id: "runs_\(project)_\(since.milliseconds / 86_400_000)", on: "runs", about: project) {
+            Warning(backlog, since: since, verifier: verifier, project: $1)
+        }
+    }
+
+    private func send(
+        id: String, on topic: String, about name: String, _ write: (_ tenant: String, _ project: String) -> Warning?
+    ) async throws {
+        guard let projectID = ProjectID(name), let project = try await store.project(projectID),
+            let tenant = try await store.tenant(project.tenant),
+            let warning = write(tenant.name, project.name + (project.environment == .test ? " (test)" : ""))
+        else { return }
+        let base = dashboardURL()
+        let link = base.isEmpty ? "" : "\(base)/p/\(name)/\(warning.page)\n\n"
+        let footer = "You're receiving this email because you're an owner or admin of \(tenant.name)."
+        let text = "\(warning.text)\n\n\(link)\(footer)"
+        try await send(id: id, on: topic, to: tenant.id, subject: warning.subject, text: text)
     }
 
     /// Sending the same `id` again has no effect.

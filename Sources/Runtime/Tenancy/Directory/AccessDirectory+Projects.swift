@@ -17,6 +17,11 @@ extension AccessDirectory {
 
     package func isDeleted(_ id: ProjectID) -> Bool { project(id)?.project.isDeleted ?? false }
 
+    /// Nil if it is unknown or closed.
+    package func openProject(_ id: String) -> Project? {
+        ProjectID(id).flatMap { project($0) }.flatMap { $0.standing == .closed ? nil : $0.project }
+    }
+
     /// All projects, deleted ones too.
     package var customers: [(tenant: Tenant, project: Project, quota: Quota)] {
         projects.compactMap { access in access.tenant.map { ($0, access.project, access.quota) } }

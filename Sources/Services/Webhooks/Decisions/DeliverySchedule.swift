@@ -61,6 +61,8 @@ struct Answer: Hashable, Sendable {
     var result: DeliveryAttempt.Result
     /// The beginning of the body.
     var text = ""
+    /// Nil unless all of it arrived.
+    var body: [UInt8]?
     var retryAfter: Timestamp?
     /// Another attempt can't change anything.
     var isFinal = false

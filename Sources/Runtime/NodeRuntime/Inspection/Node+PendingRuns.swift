@@ -1,0 +1,13 @@
+import ShardEngine
+package import ShardModel
+
+extension Node {
+    /// The leaderboards with waiting runs in the shards that this node owns.
+    package func ownRunBacklogs() async -> [RunBacklog] {
+        guard let shards = try? shards() else { return [] }
+        let found: [[RunBacklog]] = await shards.inspect {
+            $0.mayDoOwnWork && !$0.state.isLent ? $0.shard.runs.backlogs(project: nil) : []
+        }
+        return Array(found.joined())
+    }
+}

@@ -1,0 +1,94 @@
+import ShardModel
+
+/// Decides which of a leaderboard's pending runs goes to the verifier next.
+///
+/// Any player can submit a run that makes the verifier crash or hang. So runs don't wait for one another, new runs go
+/// before retries, and a player has one request at a time.
+struct RunQueue {
+    struct Entry {
+        let id: RunID
+        let user: [UInt8]
+        let byteCount: Int
+        /// Scheduled attempts that failed.
+        var failureCount = 0
+        var attemptCount = 0
+        /// By the node's uptime. Nil once the verifier has promised a verdict.
+        var dueAt: Duration? = .zero
+        /// The queue's `successCount` at the last scheduled failure. A later success allows one early attempt.
+        var successCount = Int.max
+    }
+
+    enum Outcome {
+        case decided, deferred, failed
+        /// The run is no longer pending.
+        case gone
+        /// The shard is unavailable or the verifier is throttling, which doesn't advance the schedule.
+        case postponed
+    }
+
+    static let requestCountMax = 8
+    /// The webhooks' schedule stays at its third wait, because players are waiting and runs expire.
+    private static let scheduleLength = 3
+
+    private var entries: [Entry] = []
+    /// The players with a request in flight.
+    private var busy: Set<[UInt8]> = []
+    private var successCount = 0
+    /// Spares a search while nothing is due. Nil until something changes.
+    private var searchAt: Duration?
+
+    var isSending: Bool { !busy.isEmpty }
+
+    /// Takes the shard's list, and keeps what it knows of those runs.
+    mutating func replace(with pending: [Entry]) {
+        let known = Dictionary(entries.map { ($0.id, $0) }) { $1 }
+        (entries, searchAt) = (pending.map { known[$0.id] ?? $0 }, .zero)
+    }
+
+    /// Makes every run due, because a person has changed, tested or resumed the endpoint.
+    mutating func hurry(at now: Duration) {
+        for index in entries.indices { (entries[index].dueAt, entries[index].failureCount) = (now, 0) }
+        searchAt = .zero
+    }
+
+    /// Call `finish` once for each entry that this returns.
+    mutating func next(at now: Duration) -> Entry? {
+        guard busy.count < Self.requestCountMax, let searchAt, searchAt <= now else { return nil }
+        var (found, soonest) = (Entry?.none, Duration?.none)
+        for entry in entries {
+            guard let due = entry.dueAt, !busy.contains(entry.user) else { continue }
+            if due > now, entry.successCount >= successCount {
+                soonest = min(soonest ?? due, due)
+            } else if entry.attemptCount == 0 {
+                found = entry
+                break
+            } else if busy.count < Self.requestCountMax / 2, entry.attemptCount < found?.attemptCount ?? .max {
+                found = entry
+            }
+        }
+        if let found { busy.insert(found.user) } else { self.searchAt = soonest }
+        return found
+    }
+
+    mutating func finish(_ sent: Entry, _ outcome: Outcome, at now: Duration, jitter: Double) {
+        busy.remove(sent.user)
+        searchAt = .zero
+        if outcome == .decided || outcome == .deferred { successCount += 1 }
+        guard let index = entries.firstIndex(where: { $0.id == sent.id }) else { return }
+        entries[index].attemptCount += 1
+        entries[index].successCount = .max
+        switch outcome {
+        case .decided, .gone: entries.remove(at: index)
+        // `hurry` was called during the request, so the response may be that of the former endpoint.
+        case _ where sent.dueAt != entries[index].dueAt: break
+        case .deferred: entries[index].dueAt = nil
+        case .postponed: entries[index].dueAt = now + .seconds(5)
+        case .failed:
+            // An early attempt doesn't count.
+            guard let due = sent.dueAt, due <= now else { return }
+            let count = min(sent.failureCount + 1, Self.scheduleLength)
+            entries[index].dueAt = DeliverySchedule.wait(after: count, jitter: jitter).map { now + $0 }
+            (entries[index].failureCount, entries[index].successCount) = (count, successCount)
+        }
+    }
+}

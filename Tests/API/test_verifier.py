@@ -1,0 +1,187 @@
+"""Pending runs reach a verifier on a loopback port, and its responses decide them."""
+
+import base64
+import contextlib
+import hmac
+import http.server
+import json
+import random
+import threading
+
+import test_mail
+from movable_clock import MovableClock
+from players import SIGNER
+from stage import PATIENCE, Document, eventually, token
+
+BOARD, PROJECT = "/v1/leaderboards/race", "/projects/default"
+ACCEPT = 200, '{"verdict":"accept"}'
+
+
+class Verifier(http.server.ThreadingHTTPServer):
+    request_queue_size = 64
+
+    def __init__(self) -> None:
+        super().__init__(("127.0.0.1", 0), Handler)
+        self.requests: list[Document] = []
+        # By player. None never responds.
+        self.responses: dict[str, tuple[int, str] | None] = {}
+        self.closing = threading.Event()
+
+    def about(self, user: str) -> list[Document]:
+        return [each for each in self.requests if each["type"] == "run.pending" and each["data"]["user"] == user]
+
+
+class Handler(http.server.BaseHTTPRequestHandler):
+    server: Verifier
+
+    def do_POST(self) -> None:
+        with contextlib.suppress(ConnectionError, json.JSONDecodeError):
+            message = json.loads(body := self.rfile.read(int(self.headers["Content-Length"])))
+            response = self.server.responses.get(message["data"].get("user"), ACCEPT)
+            self.server.requests.append(message | {"path": self.path, "headers": self.headers, "body": body})
+            if response:
+                self.wfile.write(f"HTTP/1.0 {response[0]} Done\r\nContent-Length: {len(response[1])}\r\n\r\n{response[1]}".encode())
+            else:
+                self.server.closing.wait(PATIENCE)
+
+
+class Push(test_mail.MailTest):
+    # How many seconds the node's clock is ahead.
+    lead = 0
+
+    def setUp(self) -> None:
+        super().setUp()
+        self.verifier = self.enterContext(Verifier())
+        threading.Thread(target=self.verifier.serve_forever, args=(0.05,), daemon=True).start()
+        self.addCleanup(self.verifier.shutdown)
+        self.addCleanup(self.verifier.closing.set)
+        self.origin = f"http://127.0.0.1:{self.verifier.server_port}"
+        self.boot()
+        self.administer("PATCH", f"{PROJECT}/settings", player_tokens={"keys": [SIGNER]})
+        self.assertNotIn("code", self.ask("POST", "/v1/leaderboards", {"id": "race", "runs": {"verify": {"by": "server"}}}))
+        eventually(lambda: "id" in self.ask("GET", BOARD, headers={"Authorization": f"Bearer {token('ann')}"}))
+
+    def boot(self, *settings: str, **variables: str) -> None:
+        self.start(*self.box.assignments, "webhook-allow=127.0.0.0/8", *settings, **variables)
+
+    def subscribe(self, path: str = "/verify") -> Document:
+        endpoint = self.administer("POST", f"{PROJECT}/endpoints", url=self.origin + path, types=["run.pending"])
+        return endpoint | {"path": f"/admin/v1{PROJECT}/endpoints/{endpoint['id']}"}
+
+    def play(self, user: str, **more: object) -> Document:
+        """Returns the ticket of a run that is now pending."""
+        headers = {"Authorization": f"Bearer {token(user, self.lead + 3600)}"}
+        ticket: Document = self.ask("POST", f"{BOARD}/runs", {"user": user}, headers)
+        score = {"leaderboard": "race", "user": user, "score": 7, "run": ticket["ticket"], **more}
+        outcome = self.ask("POST", "/v1/scores/update", score, headers)
+        self.assertTrue(outcome.get("pending"), outcome)
+        return ticket
+
+    def expect(self, run: Document, state: str) -> None:
+        eventually(lambda: self.ask("GET", f"{BOARD}/runs/{run['id']}")["state"] == state)
+
+    def ranked(self) -> list[str]:
+        return sorted(entry["user"] for entry in self.ask("GET", f"{BOARD}/top")["entries"])
+
+    def test_only_the_oldest_subscriber_gets_the_signed_run_and_decides(self) -> None:
+        self.administer("POST", f"{PROJECT}/endpoints", url=f"{self.origin}/everything")
+        recording = base64.b64encode(random.Random(1).randbytes(1 << 20)).decode()
+        early = self.play("ann", attachment=recording, metadata={"car": "red"})
+        self.ask("POST", f"{BOARD}/runs/{self.play('eve')['id']}/verdict", {"verdict": "reject"})
+        endpoint = self.subscribe()
+        self.subscribe("/second")
+        self.expect(early, "accepted")
+        request = self.verifier.about("ann")[0]
+        expected = {"id": early["id"], "seed": early["seed"], "score": 7, "metadata": {"car": "red"}}
+        self.assertEqual({name: request["data"][name] for name in expected}, expected)
+        self.assertEqual(request["data"]["attachment"], recording)
+        signed = f"{request['id']}.{request['headers']['webhook-timestamp']}.".encode() + request["body"]
+        code = hmac.digest(base64.b64decode(endpoint["secret"].removeprefix("whsec_")), signed, "sha256")
+        self.assertEqual(request["headers"]["webhook-signature"], f"v1,{base64.b64encode(code).decode()}")
+
+        self.verifier.responses = {"bob": (200, json.dumps({"verdict": "reject", "reason": "é" * 250})),
+                                   "cid": (200, '{"verdict":"review"}'), "dan": (202, "Accepted")}
+        bob, cid, dan = map(self.play, self.verifier.responses)
+        eventually(lambda: len(self.ask("GET", f"{endpoint['path']}/deliveries?state=delivered")["items"]) == 4)
+        self.assertEqual(self.ask("GET", f"{BOARD}/runs/{bob['id']}")["reason"], "é" * 250)
+        for run, state in ((bob, "rejected"), (cid, "review"), (dan, "pending")):
+            self.expect(run, state)
+        self.ask("POST", f"{BOARD}/runs/{dan['id']}/verdict", {"verdict": "accept"})
+        self.assertEqual(self.ranked(), ["ann", "dan"])
+        eventually(lambda: "'dan'" in str(self.ask("GET", "/v1/events")))
+        self.assertNotRegex(str(self.ask("GET", "/v1/events")), r"run\.pending|'bob'|'cid'|'eve'")
+        self.assertEqual({each["path"] for each in self.verifier.requests if each["type"] == "run.pending"}, {"/verify"})
+        self.assertEqual(self.verifier.about("eve"), [])
+        eventually(lambda: self.sql(f"SELECT 1 FROM audit_log WHERE action = 'run.reject' AND actor = 'endpoint {endpoint['id']}'"))
+        chat = {"url": self.origin, "format": "slack", "types": ["run.pending"]}
+        self.assertIn("Discord and Slack can get", str(self.ask("POST", f"/admin/v1{PROJECT}/endpoints", chat)))
+
+    def test_failing_runs_stay_pending_and_stop_no_others(self) -> None:
+        self.administer("PATCH", f"{PROJECT}/settings", history="none")
+        path = self.subscribe()["path"]
+        self.verifier.responses = {"a": (502, ACCEPT[1]), "b": (410, ""), "c": (200, "OK"), "d": (200, '{"verdict":"yes"}'),
+                                   "e": (200, json.dumps({"verdict": "accept", "reason": "x" * 501}))}
+        runs = [self.play(user) for user in self.verifier.responses]
+        eventually(lambda: len(self.ask("GET", f"{path}/deliveries?state=failed")["items"]) == len(runs))
+        self.expect(self.play("ann"), "accepted")
+        self.assertEqual(self.ranked(), ["ann"])
+        self.assertEqual(self.ask("POST", f"{path}/deliveries/{self.verifier.about('a')[0]['id']}/retry")["code"], "not_possible")
+        self.assertEqual(self.ask("POST", f"{path}/replay", {"only_failed": True})["events"], 0)
+        self.verifier.responses = {}
+        self.ask("POST", f"{path}/test", {"leaderboard": "race"})
+        self.assertTrue(eventually(lambda: self.verifier.about("test"))[0]["data"]["test"])
+        eventually(lambda: self.ranked() == ["a", "ann", "b", "c", "d", "e"])
+
+    def test_a_run_in_flight_survives_a_kill_a_lost_history_and_a_deletion(self) -> None:
+        self.subscribe()
+        self.verifier.responses = {"ann": None}
+        run = self.play("ann", attachment="bGVmdA==")
+        first = eventually(lambda: self.verifier.about("ann"))[0]
+        self.expect(self.play("bob"), "accepted")
+        self.running.close()
+        for file in self.node.data.glob("history.sqlite*"):
+            file.unlink()
+        self.verifier.requests, self.verifier.responses = [], {"ann": (204, "")}
+        self.boot()
+        self.assertEqual(eventually(lambda: self.verifier.about("ann"))[0]["body"], first["body"])
+        client = self.connect()
+        client.request("DELETE", BOARD, headers={"X-Api-Key": self.key})
+        self.assertLess(client.getresponse().status, 300)
+        self.boot()
+        self.verifier.responses = {}
+        self.assertNotIn("code", self.ask("POST", f"{BOARD}/undelete"))
+        self.expect(run, "accepted")
+        self.assertEqual(self.ranked(), ["ann", "bob"])
+
+    def test_owners_hear_once_of_a_missing_paused_or_failing_verifier(self) -> None:
+        self.administer("POST", "/tenants/default/members", email=test_mail.OWNER, role="owner")
+        clock = MovableClock(self.folder)
+
+        def wait_until(seconds: int) -> str:
+            # A kill could send the last mail again.
+            self.assert_no_more_mail()
+            eventually(lambda: not self.sql("SELECT id FROM mail_outbox WHERE sealed IS NOT NULL"))
+            self.running.close()
+            clock.set(seconds)
+            self.lead = seconds
+            self.verifier.responses.pop("cid", None)
+            self.boot("clock-confirm-seconds=0", **clock.environment)
+            return self.box.take(test_mail.OWNER, "waiting for a verifier").text
+
+        run = self.play("ann")
+        self.assertRegex(wait_until(90_000), "race has 1 run pending.*No webhook endpoint")
+        path = self.subscribe()["path"]
+        self.expect(run, "accepted")
+        self.verifier.responses = {"bob": (500, "")}
+        run = self.play("bob")
+        self.assertIn(f"{self.origin}/verify", wait_until(180_000))
+        self.ask("POST", f"{BOARD}/runs/{run['id']}/verdict", {"verdict": "reject"})
+        self.ask("POST", f"{path}/pause")
+        # Until the restart, since a pause takes a second to apply.
+        self.verifier.responses = {"cid": (500, "")}
+        run = self.play("cid")
+        self.assertIn("paused", wait_until(181_000))
+        self.assertEqual(self.ranked(), ["ann"])
+        self.ask("POST", f"{path}/resume", {})
+        self.expect(run, "accepted")
+        self.assert_no_more_mail()

@@ -1,0 +1,53 @@
+import ShardModel
+import Testing
+
+@testable import Webhooks
+
+@Suite("Which run goes to the verifier next")
+struct RunQueueTests {
+    private var queue = RunQueue()
+
+    /// Each run's ID is its index.
+    private mutating func list(players: [UInt8]) {
+        let runs = players.enumerated().map { RunQueue.Entry(id: RunID(value: UInt64($0)), user: [$1], byteCount: 0) }
+        queue.replace(with: runs)
+    }
+
+    /// Sends as many as may be in flight together.
+    private mutating func send(at second: Int, _ outcome: RunQueue.Outcome) -> [UInt64] {
+        var sent: [RunQueue.Entry] = []
+        while let entry = queue.next(at: .seconds(second)) { sent.append(entry) }
+        for entry in sent { queue.finish(entry, outcome, at: .seconds(second), jitter: 0) }
+        return sent.map(\.id.value)
+    }
+
+    @Test("A player has one request, and retries leave room for new runs")
+    mutating func fairness() {
+        list(players: [1, 1, 2, 3, 4, 5, 6, 7, 8, 9])
+        let rounds = [send(at: 0, .failed), send(at: 5, .failed)]
+        let expected: [[UInt64]] = [[0, 2, 3, 4, 5, 6, 7, 8], [1, 9, 2, 3]]
+        #expect(rounds == expected)
+    }
+
+    @Test("A failing run is retried for as long as it is pending")
+    mutating func schedule() {
+        list(players: [1])
+        let times: [Int] = (0..<4000).filter { !send(at: $0, .failed).isEmpty }
+        #expect(times == [0, 5, 305, 2105, 3905])
+    }
+
+    @Test("Successes allow one early attempt for each wait, and only a person repeats a deferred run")
+    mutating func earlyAttempts() {
+        list(players: [1])
+        var rounds = [send(at: 0, .failed)]
+        for count: UInt8 in 2...3 {
+            list(players: Array(1...count))
+            rounds += [send(at: 1, .deferred), send(at: 1, .failed)]
+        }
+        rounds.append(send(at: 5, .decided))
+        queue.hurry(at: .seconds(6))
+        rounds.append(send(at: 6, .decided))
+        let expected: [[UInt64]] = [[0], [1], [0], [2], [], [0], [1, 2]]
+        #expect(rounds == expected)
+    }
+}

@@ -11,6 +11,7 @@ final class LeaderboardForm {
     /// Whether entries expire: a submission must be noted then.
     let expires: Bool
     let isTournament: Bool
+    let hasRunRule: Bool
     let windowNames: [String]
     let columnNames: [String]
     let columnTypes: [Column.ValueType]
@@ -27,6 +28,7 @@ final class LeaderboardForm {
         rules = BoardRules(definition, limits: limits)
         hasSnapshots = definition.windows.contains { $0.snapshotsKept != nil }
         isTournament = definition.contest.tournament != nil
+        hasRunRule = definition.contest.runs != nil
         windowNames = definition.windows.map(\.name)
         columnNames = definition.columns.map(\.name)
         columnTypes = definition.columns.map(\.type)

@@ -106,6 +106,27 @@ final class Ranking {
         return ofAll - (hidden.map { $0.forest.count(before: key, in: tree, orderedBy: isBetter) } ?? 0)
     }
 
+    /// The rank in the whole board that an entry with a score would get.
+    ///
+    /// - Parameter isBehind: whether it would follow an entry with an equal score
+    func rank(ofNew score: Score, replacing own: UInt32?, in board: Board, isBehind: (UInt32) -> Bool) -> Rank {
+        func isAhead(_ slot: UInt32) -> Bool {
+            let other = board.score(of: slot)
+            guard let index = (0..<score.count).first(where: { other[$0] != score[$0] }) else { return isBehind(slot) }
+            return board.rules.columns[index].isBetter(other[index], than: score[index])
+        }
+        let key = board.rules.coding.key(ofBits: score[0])
+        var count: Int
+        if isDense {
+            count = representatives.count(before: key, in: 0, orderedBy: isAhead)
+        } else {
+            count = forest.count(before: key, in: 0, orderedBy: isAhead)
+            if let hidden { count -= hidden.forest.count(before: key, in: 0, orderedBy: isAhead) }
+        }
+        if let own, !isHidden(own), isAhead(own), !isDense || !hasVisibleEqual(of: own, in: board) { count -= 1 }
+        return Rank(index: max(count, 0))
+    }
+
     // MARK: Hiding
 
     /// Takes an entry out of the visible ones. It keeps its place in `forest`.

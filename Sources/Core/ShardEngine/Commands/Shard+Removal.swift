@@ -17,6 +17,7 @@ extension Shard {
         for number in partNumbers(of: leaderboard) {
             if (try? removeEntry(residentLeaderboard(number).key, user: user, into: &record)) != nil { wasThere = true }
         }
+        if runs.deleteAll(of: user, in: leaderboard, &record) { wasThere = true }
         if !wasThere { throw .unknownUser }
         // A plain set is deleted with its last entry, as over the Redis protocol.
         if leaderboard.isPlainSet, leaderboard.allTime.count == 0 {
@@ -116,6 +117,7 @@ extension Shard {
         savepoint?.willChange(operation.user, in: leaderboard)
         strikes.noteRemovalInStrikes(of: operation.user, from: leaderboard, includingSealed: false)
         inboxes.dropNotes(of: operation.user, from: leaderboard)
+        leaderboard.dropRankedRuns(of: operation.user)
         let wasThere = leaderboard.remove(operation.user, at: time)
         if wasThere, leaderboard.isPlainSet { leaderboard.account?.counters.setEntriesChanged &+= 1 }
         changed(leaderboard)
@@ -131,6 +133,7 @@ extension Shard {
         strikes.noteRemovalInStrikes(
             of: operation.user, from: leaderboard, includingSealed: operation.reach != .expired)
         inboxes.dropNotes(of: operation.user, from: leaderboard)
+        leaderboard.dropRankedRuns(of: operation.user)
         let wasThere =
             operation.reach == .expired
             ? leaderboard.remove(operation.user, at: time)

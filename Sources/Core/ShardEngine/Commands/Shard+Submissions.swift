@@ -133,6 +133,7 @@ extension Shard {
         // No member can have such a name. Services check this first, with better error messages.
         guard 1...LeaderboardDefinition.userByteCountMax ~= Int(submission.user.count) else { throw .unknownUser }
         let now = leaderboard.time(at: record.time)
+        outcome.pendingRun = nil
         // First, because a retry must succeed even if the definition would refuse the score by now.
         var key: SubmittedKey?
         if !submission.requestKey.isEmpty {
@@ -177,6 +178,11 @@ extension Shard {
         if mayHaveNotes, submission.at != nil, passage.isChecked, leaderboard.isStruck(operation) {
             throw .objection(.scoreStruck)
         }
+        if leaderboard.form.hasRunRule || !submission.ticket.isEmpty {
+            return try submitRun(
+                operation, ticket: bytes[submission.ticket], to: leaderboard, offlineSecondsMax: offlineSecondsMax,
+                passage, outcome: &outcome, into: &record)
+        }
         guard let offlineSecondsMax, operation.at < now, !leaderboard.isPlainSet else {
             return try submit(&operation, to: leaderboard, known: known, passage, outcome: &outcome, into: &record)
         }
@@ -188,11 +194,38 @@ extension Shard {
         }
     }
 
+    /// The rest of a submission that may need a ticket or a verdict.
+    @inline(never)
+    private func submitRun(
+        _ operation: SubmissionOperation, ticket text: UnsafeRawBufferPointer, to whole: Leaderboard,
+        offlineSecondsMax: Int?, _ passage: Passage, outcome: inout SubmissionOutcome, into record: inout RecordBuilder
+    ) throws(Refusal) {
+        let isUntrusted = passage.isChecked && (offlineSecondsMax != nil || !text.isEmpty)
+        let isVerified = isUntrusted && whole.form.definition.contest.runs?.verification != nil
+        if states.atomicSubmissions.demand != nil, isVerified || !text.isEmpty {
+            throw .invalid("atomic", "invalid_value", "A score that needs a ticket or a verdict can't be atomic.")
+        }
+        var (operation, late) = (operation, [UInt8]())
+        let ticket = try tickets.check(text, for: &operation, isFromPlayer: isUntrusted, in: whole, at: record.time)
+        if let offlineSecondsMax, case let now = whole.time(at: record.time), operation.at < now {
+            late = whole.limitTime(of: &operation, toSecondsAgo: offlineSecondsMax, now: now)
+        }
+        try late.withBytes { late throws(Refusal) in
+            operation.lateSeasons = late
+            let forecast = isVerified ? try RunForecast(operation, in: whole, of: self, at: record.time) : nil
+            operation.isDeferred = forecast?.needsVerdict == true
+            if isVerified { record.work += RecordBuilder.Work.stepMax / 64 }
+            let arrival = RunArrival(ticket: ticket, forecast: forecast)
+            try submit(&operation, to: whole, known: nil, passage, arrival, outcome: &outcome, into: &record)
+            if let ticket, passage != .trial { tickets.spend(ticket, for: operation, in: whole, into: &record) }
+        }
+    }
+
     /// Checks and enters a submission whose time is settled.
     @inline(__always)
     private func submit(
         _ operation: inout SubmissionOperation, to leaderboard: Leaderboard, known: UInt32?, _ passage: Passage,
-        outcome: inout SubmissionOutcome, into record: inout RecordBuilder
+        _ arrival: RunArrival? = nil, outcome: inout SubmissionOutcome, into record: inout RecordBuilder
     ) throws(Refusal) {
         if passage.isChecked { try requireLeave(for: operation, in: leaderboard, at: record.time) }
         let share = quotas.share(of: operation.user, from: operation.network, in: leaderboard, at: record.time)
@@ -208,10 +241,15 @@ extension Shard {
         if !operation.requestKey.isEmpty {
             idempotencyKeys.prepareArchive(for: operation.requestKey, in: leaderboard, into: &record)
         }
-        let start = share?.meter
+        let start = operation.isDeferred ? nil : share?.meter
         defer { if let start { share?.charge(since: start, for: operation, in: leaderboard) } }
         if leaderboard.form.isTournament, !leaderboard.kind.isPart, passage != .promised {
-            try tournaments.play(operation, in: leaderboard, outcome: &outcome, into: &record)
+            try tournaments.play(operation, in: leaderboard, into: &record) { attempt, record throws(Refusal) in
+                guard let arrival else { return try admit(&attempt, to: leaderboard, outcome: &outcome, into: &record) }
+                try runs.receive(&attempt, arrival, in: leaderboard, outcome: &outcome, into: &record)
+            }
+        } else if let arrival {
+            try runs.receive(&operation, arrival, in: leaderboard, outcome: &outcome, into: &record)
         } else {
             try admit(&operation, to: leaderboard, known: known, outcome: &outcome, into: &record)
         }
@@ -411,7 +449,7 @@ extension Shard {
         if !strikes.watches.isEmpty { strikes.addToWatches(operation, outcome, of: leaderboard) }
     }
 
-    private func check(_ attributes: UnsafeRawBufferPointer, _ leaderboard: Leaderboard, _ passage: Passage)
+    func check(_ attributes: UnsafeRawBufferPointer, _ leaderboard: Leaderboard, _ passage: Passage)
         throws(Refusal)
     {
         let form = leaderboard.form

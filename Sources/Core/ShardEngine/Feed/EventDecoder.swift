@@ -229,6 +229,8 @@ package struct EventDecoder: Sendable {
         case .requestArchive: _ = try RequestArchiveOperation(from: &reader)
         case .postponeExpiry: _ = try PostponeExpiryOperation(from: &reader)
         case .cleanUp: _ = try CleanupOperation(from: &reader)
+        case .run: _ = try RunOperation(from: &reader)
+        case .dropRuns: _ = try DropRunsOperation(from: &reader)
         case .contacts: _ = try ContactsOperation(from: &reader)
         case .freeValues: _ = try FreeValuesOperation(from: &reader)
         case .dropKeyAccount: _ = try reader.readRun()

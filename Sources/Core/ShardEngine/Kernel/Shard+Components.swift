@@ -24,7 +24,9 @@ extension Shard {
     package var profiles: Profiles { Profiles(shard: self) }
     package var results: Results { Results(shard: self) }
     package var reviews: Reviews { Reviews(shard: self) }
+    package var runs: VerifiedRuns { VerifiedRuns(shard: self) }
     package var strikes: Strikes { Strikes(shard: self) }
+    package var tickets: RunTickets { RunTickets(shard: self) }
     package var tombstones: Tombstones { Tombstones(shard: self) }
     package var tournaments: Tournaments { Tournaments(shard: self) }
     package var transactions: CrossShardTransactions { CrossShardTransactions(shard: self) }
@@ -50,7 +52,7 @@ extension Shard {
         AtomicSubmissions.self, Exports.self, Profiles.self, PlayerAccounts.self, Tombstones.self, ErasureLog.self,
         Trash.self, DimensionValues.self, ErasureFences.self, LargeSnapshots.self,
         Follows.self, Circles.self,
-        Inboxes.self,
+        Inboxes.self, VerifiedRuns.self, RunTickets.self,
     ]
 
     var components: [any ShardComponent] { Self.componentTypes.map { $0.init(shard: self) } }
@@ -75,6 +77,13 @@ extension Shard {
     }
 }
 
+extension Leaderboard {
+    /// Lets the shard find its waiting runs. Call this when they have changed, and when it gets a key.
+    func listBacklog(in shard: Shard) {
+        if hasRunNotes { shard.runs.updateList(key, hasBacklog: runTally.waitingCount > 0) }
+    }
+}
+
 /// The state that components keep outside leaderboards. Only the component of the same name uses a property.
 struct ComponentStates: ~Copyable {
     var idempotencyKeys: IdempotencyKeys.State
@@ -87,6 +96,8 @@ struct ComponentStates: ~Copyable {
     var largeSnapshots = LargeSnapshots.State()
     var overall = OverallStandings.State()
     var reviews = Reviews.State()
+    /// The leaderboards that may have waiting runs.
+    var runs: Set<LeaderboardKey> = []
     var adoptions = Adoptions.State()
     var atomicSubmissions = AtomicSubmissions.State()
     var transactions: [[UInt8]] = []

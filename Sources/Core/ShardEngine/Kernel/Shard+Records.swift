@@ -61,6 +61,7 @@ extension Shard {
         operation.apply(to: leaderboard)
         mayHaveNotes = true
         if operation.tag == .reviewRules || operation.tag == .review { reviews.listAsReviewed(leaderboard.key) }
+        if operation.tag == .run || operation.tag == .dropRuns { leaderboard.listBacklog(in: self) }
         changed(leaderboard)
         leaderboard.enlist()
     }

@@ -147,6 +147,8 @@ extension Shard {
         case .strike: apply(try prepare(StrikeOperation(from: &reader), load))
         case .postponeExpiry: apply(try prepare(PostponeExpiryOperation(from: &reader), load))
         case .cleanUp: apply(try prepare(CleanupOperation(from: &reader), load))
+        case .run: apply(try prepare(RunOperation(from: &reader), load))
+        case .dropRuns: apply(try prepare(DropRunsOperation(from: &reader), load))
         case .contacts: apply(try prepare(ContactsOperation(from: &reader), load))
         case .freeValues: apply(try prepare(FreeValuesOperation(from: &reader), load))
         case .feedBarrier: break

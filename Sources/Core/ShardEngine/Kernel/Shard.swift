@@ -218,6 +218,8 @@ package struct StoredLeaderboard: Hashable, Sendable {
     package let deadline: Timestamp?
     package internal(set) var size: LeaderboardSize
     var reviews: ReviewSummary?
+    /// A `RunBacklog`, encoded because few leaderboards have one.
+    var runBacklog: [UInt8]?
 
     /// Whether loading it takes more than a few dozen milliseconds.
     package var isLarge: Bool { size.storedBytes > 8 << 20 }

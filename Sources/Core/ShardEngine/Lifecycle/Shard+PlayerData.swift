@@ -49,6 +49,7 @@ extension Shard {
         // A seat needs no member.
         if leaderboard.definition.contest.tournament != nil { found.mayHaveData = true }
         for user in users {
+            if leaderboard.hasRuns(of: user) { found.mayHaveData = true }
             guard let member = user.withUnsafeBytes(leaderboard.findMember) else { continue }
             found.mayHaveData = true
             if leaderboard.allTime.slot(of: member) != nil || !leaderboard.strikes(of: user, limit: 1).isEmpty {

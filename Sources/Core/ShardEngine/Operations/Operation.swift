@@ -72,6 +72,8 @@ enum OperationTag: UInt8 {
     case formerLeader = 85
     case settleLevel = 93
     case contacts = 102
+    case run = 124
+    case dropRuns = 125
 }
 
 /// An operation that a record holds as its tag, followed by what `write` writes.

@@ -40,6 +40,8 @@ struct SubmissionOperation {
     var hasLevelEvents = false
     /// Then no limit refuses it any more. Not logged.
     var hasPassedTrial = false
+    /// Whether it waits for a verdict, or has waited. Not logged.
+    var isDeferred = false
     /// Only for the limits that a trial checks, and not logged.
     var attachmentByteCount = 0
     /// See `SubmissionBatch.network`. Not logged.

@@ -3,7 +3,8 @@ import ShardModel
 
 // The outcome of a submission, inside a record and in the request table:
 //
-//   u8      status: 0 unchanged, 1 accepted; 2 more if the member is hidden; 4 more with levels
+//   u8      status: 0 unchanged, 1 accepted; 2 more if the member is hidden; 4 more with levels; 8 more if it waits
+//   u64     the waiting run, if flagged. Only receipts have one
 //   u8      columns, then 8 bytes each: the all-time score after
 //   u8      1 if there was a score before, then 8 bytes for each column
 //   varint  rank after, 0 if none
@@ -21,8 +22,9 @@ extension SubmissionOutcome {
     }
 
     func write(to writer: inout ByteWriter, windowNames names: [String]) {
-        let flags: UInt8 = (isAccepted ? 1 : 0) | (isHidden ? 2 : 0)
+        let flags: UInt8 = (isAccepted ? 1 : 0) | (isHidden ? 2 : 0) | (pendingRun == nil ? 0 : 8)
         writer.write(levels.isEmpty ? flags : flags | 4)
+        if let pendingRun { writer.write(pendingRun.value) }
         writer.write(UInt8(score.count))
         for index in 0..<score.count { writer.write(score[index]) }
         writer.write(UInt8(previousScore == nil ? 0 : 1))
@@ -84,6 +86,7 @@ extension SubmissionOutcome {
         let status: UInt8 = try reader.read()
         self.init(status: status & 1 == 1 ? .accepted : .unchanged)
         isHidden = status & 2 != 0
+        if status & 8 != 0 { pendingRun = RunID(value: try reader.read()) }
         guard try reader.read(UInt8.self) == types.count else { throw .invalid("column count") }
         score = try readScore(&reader)
         if try reader.read(UInt8.self) == 1 { previousScore = try readScore(&reader) }

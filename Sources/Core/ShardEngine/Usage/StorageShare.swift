@@ -86,6 +86,14 @@ struct StorageShare {
         StoragePool(id: UInt64(whole.number) << 2 | 2, limit: shard.settings.partCountMax, used: used, shareMin: 4)
     }
 
+    /// Throws unless the sender may take another place among a leaderboard's waiting runs.
+    func require(placeIn queue: StoragePool) throws(Refusal) {
+        guard let bound = account.ledger.bound(on: 1, in: queue, for: sender) else { return }
+        throw bound.refusal(Refusal.shareUsed, "waiting runs")
+    }
+
+    func charge(placeIn queue: StoragePool) { account.ledger.add(1, to: queue, for: sender) }
+
     // MARK: Attachments
 
     /// - Parameter used: the size of the leaderboard's attachments

@@ -81,6 +81,8 @@ package import Leaderboards
     package var terms = Slice.absent
     /// Decoded, at most `EntryAttachment.byteCountMax` bytes. Only `Shard.submitWithAttachment` stores it.
     package var attachment = Slice.absent
+    /// The ticket of its run, as the client sent it. It must not reach the log.
+    package var ticket = Slice.absent
     /// 1-based line number in an upload; 0 without one.
     package var line: UInt64 = 0
 
@@ -106,6 +108,8 @@ package struct SubmissionOutcome: Sendable, Hashable {
     package var previousRank: Rank?
     package var windows: [WindowOutcome] = []
     package var levels: [LevelOutcome] = []
+    /// Set if the score waits for a verdict. Then `score` is as submitted, and `rank` is the one that it would get.
+    package var pendingRun: RunID?
     /// The outcome is that of an earlier submission with the same request key.
     package var isReplay = false
     /// The member is hidden, and the ranks are those that they see.
@@ -199,6 +203,8 @@ package enum Objection: UInt8, ByteCodedCase {
     case noStandings = 90
     case followRefused = 102
     case unknownContact, invalidCode, unknownCircle, notCircleOwner
+    case noRuns = 120
+    case runRequired, runInvalid, runExpired, runTooFast, runUsed, unknownRun, runDecided
 }
 
 extension Submission {

@@ -19,7 +19,7 @@ extension SubmissionAnswer: PeerMessage {
 
 // An outcome:
 //
-//   u8      0 unchanged, 1 accepted, 2 refused: then the refusal
+//   u8      0 unchanged, 1 accepted, 2 refused: then the refusal; 3 pending, with `LogRevision` 3: then the run
 //   the score after; u8 1 and the score before, or 0
 //   varint  rank after, varint rank before: 0 for none
 //   varint  windows, then for each:
@@ -29,7 +29,7 @@ extension SubmissionAnswer: PeerMessage {
 extension SubmissionOutcome: PeerMessage {
     package func write(to writer: inout ByteWriter) {
         switch status {
-        case .unchanged: writer.write(UInt8(0))
+        case .unchanged: if let pendingRun { writer.write(tag: 3, pendingRun) } else { writer.write(UInt8(0)) }
         case .accepted: writer.write(UInt8(1))
         case .refused(let refusal): writer.write(tag: 2, refusal)
         }
@@ -66,6 +66,9 @@ extension SubmissionOutcome: PeerMessage {
         case 0: self.init(status: .unchanged)
         case 1: self.init(status: .accepted)
         case 2: self.init(status: .refused(try Refusal(from: &reader)))
+        case 3:
+            self.init(status: .unchanged)
+            pendingRun = try RunID(from: &reader)
         default: throw .invalid("outcome")
         }
         score = try Score(from: &reader)

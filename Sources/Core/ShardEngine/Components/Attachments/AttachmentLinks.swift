@@ -21,10 +21,23 @@ extension Members {
         changeNotes { $0[AttachmentNote.link(tag, user)] = link?.encoded }
     }
 
+    func evidence(of run: RunID) -> EntryAttachment { attachment(attachmentLink(of: run.encoded, in: .evidence)) }
+
+    func setEvidenceLink(_ link: AttachmentLink?, of run: RunID) {
+        setAttachmentLink(link, of: run.encoded, in: .evidence)
+    }
+
+    /// Gives a run the attachment of the score that is being entered, if it has one.
+    func keepEvidence(for run: RunID) {
+        if attachments?.recipients != nil { attachments?.receivingRun = run }
+    }
+
     func removeAttachments(of user: UnsafeRawBufferPointer) {
         guard let store = attachments else { return }
         // The result doesn't depend on the dictionary's order.
-        for ranking in Array(store.tags.keys) { setAttachmentLink(nil, of: Array(user), in: ranking) }
+        for ranking in Array(store.tags.keys) where ranking != .evidence {
+            setAttachmentLink(nil, of: Array(user), in: ranking)
+        }
     }
 
     func removeAttachments(in ranking: SeasonName) {
@@ -68,6 +81,8 @@ extension Members {
 }
 
 extension SeasonName {
+    /// Has the links of runs, by ID. An `AttachOperation` names a run as a season of this window.
+    static let evidence = SeasonName(window: "\u{3}", id: "")
     static let allTimeRanking = SeasonName(window: "", id: Season.allTime.id)
 
     fileprivate static func abandoned(_ tag: UInt32) -> SeasonName { SeasonName(window: "\u{2}", id: String(tag)) }

@@ -14,6 +14,8 @@ final class AttachmentStore {
     var tags: [SeasonName: UInt32] = [:]
     /// While the owner enters a score with an attachment: the boards whose entry it has set.
     var recipients: [Board]?
+    /// And the run that it has stored.
+    var receivingRun: RunID?
 
     private var linkCounts: [UInt32] = []
     private var usedCount = 0

@@ -30,6 +30,8 @@ extension Attachments {
             let existing = shard.number(of: part, in: whole).map(shard.residentLeaderboard)
             growth += try existing?.attachmentGrowth(by: operation, windows: windows) ?? operation.attachmentByteCount
         }
+        // A score that waits frees nothing yet.
+        if operation.isDeferred { growth = max(growth, operation.attachmentByteCount) }
         guard growth > 0 else { return }
         let used = attachmentBytes(of: whole)
         guard used + growth <= shard.settings.attachmentByteCountMax else {

@@ -5,6 +5,8 @@ package import ShardModel
 extension RecordRoom {
     /// How much of an attachment one step logs.
     var attachmentPartByteCount: Int { byteCountMax / 16 * 3 }
+    /// Upper bound for what a score logs about runs and its ticket.
+    var runByteCountMax: Int { 24 << 10 }
     /// Inheriting attachments waits for the next record if the current one is larger.
     package var attachmentStartMax: Int { byteCountMax / 16 }
 }
@@ -51,12 +53,16 @@ package struct Attachments {
         for target in operation.targets {
             let leaderboard = shard.residentLeaderboard(target.leaderboard)
             let members = leaderboard.members
-            guard let member = members.find(operation.user), !target.rankings.isEmpty else { return false }
+            guard !target.rankings.isEmpty else { return false }
             let link = AttachmentLink(
                 slot: members.attachmentStore().add(bytes), byteCount: bytes.count, digest: digest)
             for ranking in target.rankings {
+                if ranking.window == SeasonName.evidence.window, let id = RunID(ranking.id) {
+                    members.setEvidenceLink(link, of: id)
+                    continue
+                }
                 guard let board = leaderboard.board(named: ranking == .allTimeRanking ? nil : ranking),
-                    let slot = board.slot(of: member)
+                    let member = members.find(operation.user), let slot = board.slot(of: member)
                 else { return false }
                 board.setAttachmentLink(link, at: slot)
             }
@@ -79,33 +85,50 @@ package struct Attachments {
         let prefix = AttachmentNote.upload(upload, of: user)
         guard let next = lastPart(of: attachment, stagedAt: prefix, in: whole, &record) else { return nil }
 
-        try shard.reserveRoom(for: batch, in: whole, extra: next.count, &record)
+        let extra = whole.form.hasRunRule ? record.room.runByteCountMax : 0
+        try shard.reserveRoom(for: batch, in: whole, extra: next.count + extra, &record)
+        let account = shard.account(of: whole.key.project)
+        var (outcome, chargedBytes) = (trial, account.holdings.storedBytes)
+        let isAttached = try attach(next, upload: upload, of: user, in: whole, parts, &record) {
+            record throws(Refusal) in
+            outcome = try submitOnlyScore(of: batch, project: whole.key.project, .usual, &record)
+            // The score has paid for its own growth, or has freed the attachments that this one replaces.
+            chargedBytes = max(chargedBytes, account.holdings.storedBytes)
+        }
+        guard isAttached else { return outcome }
+        let share = user.withUnsafeBytes { shard.quotas.share(of: $0, from: batch.network, in: whole, at: record.time) }
+        share?.charge(
+            attachmentBytes: account.holdings.storedBytes - chargedBytes, in: whole, used: attachmentBytes(of: whole))
+        return outcome
+    }
+
+    /// Gives an attachment to the entries that `enter` sets, and to the run that it stores. False if there are none.
+    ///
+    /// - Parameter rest: what follows the staged parts
+    func attach(
+        _ rest: [UInt8], upload: UInt64, of user: [UInt8], in whole: Leaderboard, _ parts: [LeaderboardPart],
+        _ record: inout RecordBuilder, enter: (inout RecordBuilder) throws(Refusal) -> Void
+    ) throws(Refusal) -> Bool {
         // These references also keep the leaderboards from being folded.
         let watched = existingLeaderboards(whole, parts).map(\.members)
         for members in watched { members.attachmentStore().recipients = [] }
         defer {
             for members in watched {
                 members.attachments?.recipients = nil
+                members.attachments?.receivingRun = nil
                 if members.attachments?.tags.isEmpty == true { members.attachments = nil }
             }
         }
-        let account = shard.account(of: whole.key.project)
-        var chargedBytes = account.holdings.storedBytes
-        let outcome = try submitOnlyScore(of: batch, project: whole.key.project, .usual, &record)
-        // The score has paid for its own growth, or has freed the attachments that this one replaces.
-        chargedBytes = max(chargedBytes, account.holdings.storedBytes)
+        try enter(&record)
         let targets = existingLeaderboards(whole, parts).map { $0.attachmentTarget(for: user) }
             .filter { !$0.rankings.isEmpty }
-        if targets.isEmpty { return outcome }
+        if targets.isEmpty { return false }
         let operation = AttachOperation(
-            leaderboard: whole.number, user: user, upload: upload, rest: next, targets: targets)
+            leaderboard: whole.number, user: user, upload: upload, rest: rest, targets: targets)
         guard apply(shard.log(operation, into: &record)) else {
             preconditionFailure("the attachment's entries were just written")
         }
-        let share = user.withUnsafeBytes { shard.quotas.share(of: $0, from: batch.network, in: whole, at: record.time) }
-        share?.charge(
-            attachmentBytes: account.holdings.storedBytes - chargedBytes, in: whole, used: attachmentBytes(of: whole))
-        return outcome
+        return true
     }
 
     /// Stages the next part and returns nil, unless it is the last one.
@@ -168,7 +191,10 @@ extension Leaderboard {
         let member = members.find(user)
         // Without a list, this is a part that the score has created, so it has set every entry.
         let boards: [Board] = members.attachments?.recipients ?? ([allTime] + seasons.compactMap(\.board))
-        let rankings = boards.filter { board in member.flatMap { board.slot(of: $0) } != nil }.map(\.rankingName)
+        var rankings = boards.filter { board in member.flatMap { board.slot(of: $0) } != nil }.map(\.rankingName)
+        if let id = members.attachments?.receivingRun {
+            rankings.append(SeasonName(window: SeasonName.evidence.window, id: id.description))
+        }
         return AttachOperation.Target(leaderboard: number, rankings: rankings)
     }
 }

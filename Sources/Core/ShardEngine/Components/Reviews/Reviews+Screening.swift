@@ -13,14 +13,18 @@ extension Reviews {
         outcome: inout SubmissionOutcome, _ record: inout RecordBuilder
     ) throws(Refusal) {
         let member = known ?? leaderboard.members.table.find(operation.user)
-        let findings = findings(of: checker, for: operation, by: member, in: leaderboard, at: record.time)
+        var findings = findings(of: checker, for: operation, by: member, in: leaderboard, at: record.time)
+        // The pace of verdicts says nothing about the player.
+        if operation.isDeferred { findings.removeAll { $0.rule.kind == .pace } }
         if let value = findings.first?.score.double {
             let isGain: Bool
             do { isGain = try improvesAnEntry(operation, with: value, in: leaderboard) } catch { throw .score(error) }
             flag(Array(operation.user), findings, isGain: isGain, in: leaderboard, &record)
         }
         try shard.enter(operation, into: leaderboard, known: member, outcome: &outcome, &record)
-        if let pace = checker.pace, let member = member ?? leaderboard.members.table.find(operation.user) {
+        if let pace = checker.pace, !operation.isDeferred,
+            let member = member ?? leaderboard.members.table.find(operation.user)
+        {
             pace.add(member, at: record.time)
         }
     }

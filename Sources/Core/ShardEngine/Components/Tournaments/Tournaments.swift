@@ -49,15 +49,15 @@ package struct Tournaments {
 
     /// Enters a score as an attempt, in the player's cohort.
     func play(
-        _ operation: SubmissionOperation, in leaderboard: Leaderboard, outcome: inout SubmissionOutcome,
-        into record: inout RecordBuilder
+        _ operation: SubmissionOperation, in leaderboard: Leaderboard, into record: inout RecordBuilder,
+        entering enter: (inout SubmissionOperation, inout RecordBuilder) throws(Refusal) -> Void
     ) throws(Refusal) {
         let round = try Round(of: leaderboard, at: leaderboard.time(at: record.time))
         let seating = try round.seat(for: operation)
         try attributes(operation.attributes, inCohort: seating.seat.cohort).withBytes { attributes throws(Refusal) in
             var operation = operation
             operation.attributes = attributes
-            try shard.admit(&operation, to: leaderboard, outcome: &outcome, into: &record)
+            try enter(&operation, &record)
         }
         store(seating, of: Array(operation.user), in: round, &record)
     }

@@ -41,6 +41,7 @@ extension Trash {
         account.countCreation(of: new, leaderboard.kind)
         shard.values.watches.noteChange(of: new)
         if leaderboard.kind == .leaderboard, leaderboard.reviewSummary != nil { shard.reviews.listAsReviewed(new) }
+        leaderboard.listBacklog(in: shard)
         shard.recent.removeAll()
         shard.changed(leaderboard)
         leaderboard.enlist()

@@ -188,7 +188,8 @@ extension Leaderboard {
     func entry(manifest: UInt64) -> StoredLeaderboard {
         StoredLeaderboard(
             number: number, key: key, kind: kind.policy.isListed ? .clientKey : kind, manifest: manifest,
-            nextDue: nextDue, deadline: deadline, size: countedSize, reviews: reviewSummary)
+            nextDue: nextDue, deadline: deadline, size: countedSize, reviews: reviewSummary,
+            runBacklog: runBacklog?.encoded)
     }
 
     /// Pieces of an abandoned checkpoint. Some may already be stored, but nothing will refer to them.

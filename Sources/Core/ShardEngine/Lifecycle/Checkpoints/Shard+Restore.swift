@@ -17,6 +17,7 @@ extension Shard {
             leaderboards[stored.number] = .stored(stored)
             numbers.insert(stored.key, stored.kind, number: stored.number)
             if stored.reviews != nil { reviews.listAsReviewed(stored.key) }
+            if stored.runBacklog != nil { runs.updateList(stored.key, hasBacklog: true) }
             deadlines[stored.number] = stored.deadline
             let account = usage.account(of: stored.key.project)
             account.count(stored.kind)

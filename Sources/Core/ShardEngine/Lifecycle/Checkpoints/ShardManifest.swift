@@ -12,7 +12,8 @@ package import ShardModel
 //   u64     next serial: pieces from here on are left over from an unfinished checkpoint
 //   varint  leaderboards, then for each: varint number, run project, run id, varint manifest serial, i64 next closing
 //           or Int64.max, deadline as in operation 10 (not in version 1), size: u8 1 if it is exact,
-//           varint entries, varint stored bytes (from version 3 on). If that u8 has 2 more, a ReviewSummary follows
+//           varint entries, varint stored bytes (from version 3 on). If that u8 has 2 more, a ReviewSummary follows,
+//           and if it has 4 more, a RunBacklog as a run
 //   varint  pieces that only the previous checkpoint needs, then for each: u8 kind, varint serial
 //   run     remembered requests (RequestTable), uploads (UploadTable), usage (UsageTable; from version 3 on),
 //           banned users (BannedUsers; from version 4 on), moves (MoveState; from version 5 on),
@@ -109,10 +110,11 @@ extension StoredLeaderboard {
         writer.writeVarint(manifest)
         writer.write((nextDue ?? .never).milliseconds)
         writer.writeOptional(deadline)
-        writer.write(UInt8(size.isExact ? 1 : 0) | (reviews == nil ? 0 : 2))
+        writer.write(UInt8(size.isExact ? 1 : 0) | (reviews == nil ? 0 : 2) | (runBacklog == nil ? 0 : 4))
         writer.writeVarint(UInt64(size.entries))
         writer.writeVarint(UInt64(size.storedBytes))
         reviews?.write(to: &writer)
+        if let runBacklog { writer.writeRun(runBacklog) }
     }
 
     /// - Parameter version: of the manifest's layout
@@ -129,6 +131,7 @@ extension StoredLeaderboard {
             entries: try reader.readCount(atMost: 1 << 40), storedBytes: try reader.readCount(atMost: 1 << 50),
             isExact: flags & 1 != 0)
         if flags & 2 != 0 { reviews = try ReviewSummary(from: &reader) }
+        if flags & 4 != 0 { runBacklog = try RunBacklog.decode(reader.readArray()).encoded }
     }
 }
 

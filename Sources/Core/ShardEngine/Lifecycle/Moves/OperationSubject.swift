@@ -33,7 +33,7 @@ struct OperationSubject {
             .sealBackfill, .sealWithIdentity, .endSeason, .dropSeason, .dropSnapshot, .setEntries, .receipt:
             numbers = [try varint()]
         case .note, .claim, .membership, .reviewRules, .review, .hiding, .settle, .upgradeClaim, .rewrite, .strike,
-            .settleLevel, .contacts, .postponeExpiry, .attach, .unmark, .freeValues, .cleanUp:
+            .settleLevel, .contacts, .postponeExpiry, .attach, .unmark, .freeValues, .cleanUp, .run, .dropRuns:
             numbers = [try reader.read()]
         case .redefine, .reschedule, .deleteLeaderboard: (numbers, redefines) = ([try varint()], true)
         case .draft, .trash: (numbers, redefines) = ([try reader.read()], true)

@@ -288,6 +288,7 @@ extension Shard {
         leaderboard.followBans()
         register(leaderboard)
         if leaderboard.reviewSummary != nil { reviews.listAsReviewed(leaderboard.key) }
+        leaderboard.listBacklog(in: self)
         if leaderboard.hasNotes { mayHaveNotes = true }
         largeSnapshots.watch(leaderboard)
         changed(leaderboard)

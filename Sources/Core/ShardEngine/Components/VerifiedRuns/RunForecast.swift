@@ -1,0 +1,148 @@
+import Leaderboards
+import RankTrees
+import ShardModel
+
+/// What a score would do in each of its rankings. It changes nothing.
+struct RunForecast {
+    struct Target {
+        let level: LeaderboardPart?
+        /// Nil for all-time.
+        let season: SeasonName?
+        let isLate: Bool
+        /// Nil if the ranking has yet to be created.
+        var board: Board?
+        var slot: UInt32?
+        /// Nil if the entry stays as it is.
+        var newScore: Score?
+    }
+
+    /// The whole and then each level, each beginning with all-time.
+    private(set) var targets: [Target] = []
+    private(set) var needsVerdict = false
+    let isHidden: Bool
+
+    var changesEntry: Bool { targets.contains { $0.newScore != nil } }
+
+    /// Precondition: the score's parts are in memory.
+    init(_ operation: SubmissionOperation, in whole: Leaderboard, of shard: Shard, at time: Timestamp) throws(Refusal) {
+        let (definition, user) = (whole.definition, Array(operation.user))
+        isHidden = whole.localMarks(of: user) != 0 || shard.bans.hasBan(on: user, in: whole.key.project)
+        var seasons: [(name: SeasonName?, isLate: Bool)] = [(nil, false)]
+        for window in definition.windows where window.snapshotsKept == nil {
+            let slot = whole.index(ofSeasonAt: operation.at, window: window.name).map { whole.seasons[$0] }
+            let late = operation.lateSeason(of: window.name)
+            var id = late ?? slot?.season.id
+            if id == nil {
+                id = try shard.seasonToOpen(of: window, at: operation.at, in: whole, now: whole.time(at: time))?.id
+            }
+            if let id {
+                seasons.append((SeasonName(window: window.name, id: id), late != nil || slot?.isClosed == true))
+            }
+        }
+        let other = SubmissionTerms(checked: operation.terms).override
+        for level in [nil] + whole.parts(of: operation.attributes).map(Optional.some) {
+            let holder: Leaderboard? =
+                if let level { shard.number(of: level, in: whole).map(shard.residentLeaderboard) } else { whole }
+            for (season, isLate) in seasons {
+                var target = Target(level: level, season: season, isLate: isLate)
+                defer { targets.append(target) }
+                if isLate { continue }
+                let board = holder?.board(named: season)
+                (target.board, target.slot) = (board, holder?.members.find(user).flatMap { board?.slot(of: $0) })
+                let change: EntryChange
+                do { change = try target.change(by: operation, other, under: definition) } catch { throw .score(error) }
+                guard change.isAccepted else { continue }
+                target.newScore = change.state.score
+                let depth = other == nil ? whole.verifiedDepth(window: season?.window, level: level) : nil
+                if target.rank(of: change.state.score, isBehind: { _, _ in false }).number <= depth ?? .max {
+                    needsVerdict = true
+                }
+            }
+        }
+    }
+
+    /// The outcome of a score that waits.
+    func outcome(of operation: SubmissionOperation, waitingAs id: RunID) -> SubmissionOutcome {
+        var outcome = outcome(of: targets[0])
+        (outcome.score, outcome.pendingRun) = (operation.score, id)
+        guard let score = targets[0].newScore else { return outcome }
+        outcome.rank = targets[0].rank(of: score) { slot, board in
+            switch board.rules.tie {
+            case .first: board.updateTime(of: slot) ?? operation.at <= operation.at
+            case .last: board.updateTime(of: slot) ?? operation.at > operation.at
+            case .member: board.members.isName(of: board.member(of: slot), before: operation.user)
+            case .sharedWithGap, .sharedDense: false
+            }
+        }
+        return outcome
+    }
+
+    /// The outcome of a score that changes no entry.
+    func outcome(ofUnchanged score: Score) -> SubmissionOutcome {
+        var levels: [LevelOutcome] = []
+        for target in targets {
+            let own = outcome(of: target)
+            guard let season = target.season else {
+                let level = target.level
+                levels.append(LevelOutcome(dimension: level?.dimension ?? "", value: level?.value ?? "", outcome: own))
+                continue
+            }
+            levels[levels.count - 1].outcome.windows.append(
+                WindowOutcome(
+                    window: season.window, season: season.id, accepted: false, score: own.previousScore ?? score,
+                    rank: own.rank, previousRank: own.rank))
+        }
+        var whole = levels.removeFirst().outcome
+        whole.levels = levels
+        return whole
+    }
+
+    private func outcome(of target: Target) -> SubmissionOutcome {
+        var outcome = SubmissionOutcome(status: .unchanged)
+        outcome.isHidden = isHidden
+        guard let board = target.board, let slot = target.slot else { return outcome }
+        (outcome.score, outcome.rank) = (board.score(of: slot), board.rank(of: slot))
+        (outcome.previousScore, outcome.previousRank) = (outcome.score, outcome.rank)
+        return outcome
+    }
+}
+
+extension RunForecast.Target {
+    fileprivate func change(
+        by operation: SubmissionOperation, _ other: SubmissionTerms.Override?, under definition: LeaderboardDefinition
+    ) throws(ScoreError) -> EntryChange {
+        let (score, at) = (operation.score, operation.at)
+        guard let board, let slot else { return try definition.combine(score, at: at, with: nil) }
+        let entry = EntryState(score: board.score(of: slot), at: board.updateTime(of: slot) ?? at)
+        guard let other else { return try definition.combine(score, at: at, with: entry) }
+        return try definition.combine(score, at: at, with: entry, by: other)
+    }
+
+    fileprivate func rank(of score: Score, isBehind: (_ equal: UInt32, Board) -> Bool) -> Rank {
+        guard let board else { return Rank(1) }
+        return board.ranking.rank(ofNew: score, replacing: slot, in: board) { isBehind($0, board) }
+    }
+}
+
+extension Leaderboard {
+    /// Whether an entry is always one score: the player's best.
+    var keepsBestRun: Bool { rules.columns.allSatisfy { $0.operator == .best } }
+
+    /// The last rank that needs a verdict in a ranking. Nil if all do, since rank doesn't bound a score's effect.
+    ///
+    /// - Parameter window: nil for all-time
+    func verifiedDepth(window: String?, level: LeaderboardPart?) -> Int? {
+        let contest = form.definition.contest
+        guard var depth = contest.runs?.verification?.topCount, keepsBestRun, contest.groups.isEmpty,
+            contest.standings == nil, contest.tournament == nil
+        else { return nil }
+        for reward in contest.rewards {
+            guard let rank = reward.rank, reward.minimumScore == nil else { return nil }
+            guard window == nil ? showsAllTime(reward.window) : window == reward.window,
+                reward.dimension == level?.dimension, reward.value == nil || reward.value == level?.value
+            else { continue }
+            depth = max(depth, rank)
+        }
+        return depth
+    }
+}

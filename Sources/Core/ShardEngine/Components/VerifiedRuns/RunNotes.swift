@@ -1,0 +1,216 @@
+import Leaderboards
+import ShardModel
+
+/// The keys of notes about runs. Numbers and times are big-endian, so that keys are in their order.
+///
+///     0xDB, u64 ID                           `StoredRun`
+///     0xDC, state, u64 number                `RunID`
+///     0xDD, run user, state, u64 number      `RunID`
+///     0xDE, i64 `dueAt`, u64 number          `RunID`
+///     0xDF, i64 `queuedAt`, u64 number       `RunID` of a pending run
+///     0xE0                                   `RunTally`
+enum RunNote {
+    static let deadlines: [UInt8] = [0xDE]
+    static let pending: [UInt8] = [0xDF]
+    static let tally: [UInt8] = [0xE0]
+
+    static func run(_ id: RunID) -> [UInt8] { [0xDB] + sortable(Int64(bitPattern: id.value)) }
+
+    static func list(_ state: Run.State, of user: [UInt8]?) -> [UInt8] {
+        (user.map(lists) ?? [0xDC]) + state.encoded
+    }
+
+    static func lists(of user: [UInt8]) -> [UInt8] {
+        var writer = ByteWriter(capacity: user.count + 16)
+        writer.write(UInt8(0xDD))
+        writer.writeRun(user)
+        return writer.bytes
+    }
+
+    static func sortable(_ value: Int64) -> [UInt8] { withUnsafeBytes(of: value.bigEndian) { Array($0) } }
+}
+
+/// A run with all that is needed to enter it later.
+struct StoredRun: FieldCoded {
+    var run: Run
+    /// Counts the leaderboard's runs from 1.
+    var number: Int
+    /// These two are as in `SubmissionOperation`.
+    var terms: [UInt8]
+    var lateSeasons: [UInt8]
+    /// When it began to wait, in real time.
+    var queuedAt: Timestamp?
+
+    /// How long a run stays readable after its verdict.
+    static let retention = Duration.seconds(7 * 86_400)
+
+    static let layout = Layout(
+        Self.init, .value(\.run), .count(\.number), .bytes(\.terms), .bytes(\.lateSeasons), .optionalTime(\.queuedAt))
+
+    /// When it expires or is deleted, in the leaderboard's time.
+    var dueAt: Timestamp? { run.state.isFinal ? run.decidedAt?.advanced(by: Self.retention) : run.expiresAt }
+
+    var attributes: [UInt8] { run.attributes.flatMap { Submission.lateSeason($0.value, of: $0.name) } }
+
+    func withOperation<Value>(in whole: Leaderboard, _ body: (inout SubmissionOperation) throws(Refusal) -> Value)
+        throws(Refusal) -> Value
+    {
+        var batch = batch(in: whole)
+        let (submission, late) = (batch.submissions[0], batch.append(lateSeasons))
+        return try batch.bytes.withBytes { bytes throws(Refusal) in
+            var operation = SubmissionOperation(
+                leaderboard: whole.number, version: whole.form.definition.version, at: run.at,
+                user: bytes[submission.user], score: run.score)
+            (operation.metadata, operation.attributes) = (bytes[submission.metadata], bytes[submission.attributes])
+            (operation.terms, operation.lateSeasons) = (bytes[submission.terms], bytes[late])
+            operation.goesByTime = true
+            return try body(&operation)
+        }
+    }
+
+    func batch(in whole: Leaderboard) -> SubmissionBatch {
+        var (batch, submission) = (SubmissionBatch(), Submission())
+        (submission.score, submission.at) = (run.score, run.at)
+        submission.leaderboard = batch.append(whole.key.id.utf8)
+        submission.user = batch.append(run.user)
+        submission.metadata = batch.append(run.metadata)
+        submission.attributes = batch.append(attributes)
+        submission.terms = batch.append(terms)
+        batch.submissions = [submission]
+        return batch
+    }
+
+    fileprivate var indexKeys: [[UInt8]] {
+        var keys = [RunNote.list(run.state, of: nil), RunNote.list(run.state, of: run.user)]
+        if let dueAt { keys.append(RunNote.deadlines + RunNote.sortable(dueAt.milliseconds)) }
+        if let queuedAt, run.state == .pending {
+            keys.append(RunNote.pending + RunNote.sortable(queuedAt.milliseconds))
+        }
+        return keys.map { $0 + RunNote.sortable(Int64(number)) }
+    }
+}
+
+struct RunTally: FieldCoded {
+    var lastNumber = 0
+    var pendingCount = 0
+    var reviewCount = 0
+    /// How many of those are ranked.
+    var rankedCount = 0
+    /// How often a run has become pending.
+    var stamp = 0
+
+    var waitingCount: Int { pendingCount + reviewCount }
+
+    static let layout = Layout(
+        Self.init, .count(\.lastNumber), .count(\.pendingCount), .count(\.reviewCount), .count(\.rankedCount),
+        .count(\.stamp))
+}
+
+/// Operation 124 stores or deletes a run, with its indexes.
+struct RunOperation: SimpleOperation, FieldCoded {
+    var tag: OperationTag { .run }
+    let leaderboard: UInt32
+    let id: RunID
+    let stored: StoredRun?
+
+    func apply(to leaderboard: Leaderboard) { leaderboard.setRun(id, stored) }
+
+    static let layout = Layout(Self.init, .fixed(\.leaderboard), .value(\.id), .optional(\.stored))
+}
+
+/// Operation 125 deletes all runs of a player.
+struct DropRunsOperation: SimpleOperation, FieldCoded {
+    var tag: OperationTag { .dropRuns }
+    let leaderboard: UInt32
+    let user: [UInt8]
+
+    func apply(to leaderboard: Leaderboard) {
+        for id in leaderboard.runIDs(withPrefix: RunNote.lists(of: user)) { leaderboard.setRun(id, nil) }
+    }
+
+    static let layout = Layout(Self.init, .fixed(\.leaderboard), .bytes(\.user))
+}
+
+extension Leaderboard {
+    /// Whether it has ever stored a run.
+    var hasRunNotes: Bool { hasNotes && !kind.holdsValues && members.notes.contains(prefix: RunNote.tally) }
+
+    var runTally: RunTally { (hasRunNotes ? members.notes.decoded(RunNote.tally) : nil) ?? RunTally() }
+
+    func storedRun(_ id: RunID) -> StoredRun? { hasRunNotes ? members.notes.decoded(RunNote.run(id)) : nil }
+
+    func hasRuns(of user: [UInt8]) -> Bool { hasRunNotes && members.notes.contains(prefix: RunNote.lists(of: user)) }
+
+    /// In the order of their arrival.
+    func runIDs(in state: Run.State, of user: [UInt8]? = nil, limit: Int = .max) -> [RunID] {
+        runIDs(withPrefix: RunNote.list(state, of: user), limit: limit)
+    }
+
+    func runIDs(withPrefix prefix: [UInt8], limit: Int = .max) -> [RunID] {
+        guard hasRunNotes else { return [] }
+        return members.notes.first(limit, withPrefix: prefix).map { Note.value(validated: $0.value ?? []) }
+    }
+
+    /// The first runs with one of some states after a number.
+    func numberedRuns(in states: [Run.State], of user: [UInt8]?, after: Int = 0, limit: Int = .max)
+        -> [(number: Int, id: RunID)]
+    {
+        var found: [(number: Int, id: RunID)] = []
+        for state in states where hasRunNotes {
+            let (prefix, start) = (RunNote.list(state, of: user), found.count)
+            members.notes.forEach(from: prefix + RunNote.sortable(Int64(after)) + [0]) { key, value in
+                guard found.count - start < limit, key.starts(with: prefix) else { return false }
+                let number = Int(bigEndian: key.loadUnaligned(fromByteOffset: prefix.count, as: Int.self))
+                found.append((number, Note.value(validated: Array(value))))
+                return true
+            }
+        }
+        return Array(found.sorted { $0.number < $1.number }.prefix(limit))
+    }
+
+    /// The real time at which a run expires or is deleted.
+    var nextRunExpiry: Timestamp? { firstTime(in: RunNote.deadlines).map { form.definition.realTime(of: $0) } }
+
+    /// Nil unless runs are waiting.
+    var runBacklog: RunBacklog? {
+        let tally = runTally
+        guard tally.waitingCount > 0 else { return nil }
+        var backlog = RunBacklog(key)
+        (backlog.pendingCount, backlog.reviewCount) = (tally.pendingCount, tally.reviewCount)
+        (backlog.pendingSince, backlog.stamp) = (firstTime(in: RunNote.pending), tally.stamp)
+        backlog.waitSeconds = (form.definition.contest.runs?.verification ?? .init()).waitSeconds
+        return backlog
+    }
+
+    /// Part of applying a player's removal from the open rankings: runs whose entries are gone need no verdict.
+    func dropRankedRuns(of name: UnsafeRawBufferPointer) {
+        guard hasRunNotes else { return }
+        for (_, id) in numberedRuns(in: [.unverified, .pending, .review], of: Array(name))
+        where storedRun(id)?.run.isRanked == true {
+            setRun(id, nil)
+        }
+    }
+
+    private func firstTime(in index: [UInt8]) -> Timestamp? {
+        guard hasRunNotes, let key = members.notes.firstKey(from: index), key.starts(with: index) else { return nil }
+        return Timestamp(milliseconds: key.dropFirst().prefix(8).reduce(0) { $0 << 8 | Int64($1) })
+    }
+
+    fileprivate func setRun(_ id: RunID, _ new: StoredRun?) {
+        let old = storedRun(id)
+        var tally = runTally
+        for case (let run?, let change) in [(old?.run, -1), (new?.run, 1)] where run.state.isWaiting {
+            if run.state == .pending { tally.pendingCount += change } else { tally.reviewCount += change }
+            if run.isRanked { tally.rankedCount += change }
+        }
+        if new?.run.state == .pending { tally.stamp += 1 }
+        tally.lastNumber = max(tally.lastNumber, new?.number ?? 0)
+        changeNotes { notes in
+            for key in old?.indexKeys ?? [] { notes[key] = nil }
+            for key in new?.indexKeys ?? [] { notes[key] = id.encoded }
+            notes[RunNote.run(id)] = new?.encoded
+            notes[RunNote.tally] = tally.encoded
+        }
+        if new?.run.attachmentByteCount ?? 0 == 0 { members.setEvidenceLink(nil, of: id) }
+    }
+}

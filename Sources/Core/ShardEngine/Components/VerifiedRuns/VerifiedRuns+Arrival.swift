@@ -1,0 +1,154 @@
+import Leaderboards
+import ShardModel
+
+/// What is known about a score for a leaderboard with runs, before it is checked like any other.
+struct RunArrival {
+    let ticket: Ticket?
+    /// Nil if the score is trusted, or the leaderboard has no verifier.
+    let forecast: RunForecast?
+}
+
+extension VerifiedRuns {
+    /// Limits on one player's waiting runs: in all, and among those of which only the best will count.
+    private static let playerLimits = (total: 50, rivals: 8)
+    /// The same for a hidden player, and for everybody while the queue is half full.
+    private static let tightLimits = (total: 4, rivals: 2)
+    private static let waitingCountMax = 10_000
+
+    /// Enters a score that has passed its checks, or stores it to wait for a verdict.
+    @inline(never)
+    func receive(
+        _ operation: inout SubmissionOperation, _ arrival: RunArrival, in whole: Leaderboard,
+        outcome: inout SubmissionOutcome, into record: inout RecordBuilder
+    ) throws(Refusal) {
+        guard let forecast = arrival.forecast else {
+            return try enter(&operation, unverified: nil, in: whole, outcome: &outcome, &record)
+        }
+        if forecast.changesEntry {
+            let stored = newRun(operation, arrival, in: whole, at: record.time)
+            let share = shard.quotas.share(of: operation.user, from: operation.network, in: whole, at: record.time)
+            // Its indexes repeat the player's name.
+            let size = Holdings(storedBytes: stored.encoded.count + operation.user.count + 128)
+            try share?.require(size, keepingReserve: false)
+            try whole.account?.require(size)
+            let start = whole.members.notes.byteCount
+            if forecast.needsVerdict {
+                try hold(stored, operation, isHidden: forecast.isHidden, within: share, in: whole, &record)
+                outcome = forecast.outcome(of: operation, waitingAs: stored.run.id)
+            } else {
+                try enter(&operation, unverified: stored, in: whole, outcome: &outcome, &record)
+            }
+            share?.charge(.init(holdings: Holdings(storedBytes: whole.members.notes.byteCount - start)), in: whole)
+            if whole.storedRun(stored.run.id) != nil { whole.members.keepEvidence(for: stored.run.id) }
+            guard forecast.needsVerdict else { return }
+        } else {
+            // Logging the score would give it an event, from which a strike or a replay could make an entry.
+            outcome = forecast.outcome(ofUnchanged: operation.score)
+        }
+        if whole.form.expires, forecast.targets[0].slot != nil {
+            let (user, day) = (Array(operation.user), UInt16(clamping: whole.time(at: record.time).day))
+            shard.carryOut(PostponeExpiryOperation(leaderboard: whole.number, user: user, day: day), into: &record)
+        }
+        if !operation.requestKey.isEmpty {
+            shard.idempotencyKeys.logReceipt(outcome, of: operation, in: whole, into: &record)
+        }
+    }
+
+    func enter(
+        _ operation: inout SubmissionOperation, unverified stored: StoredRun?, in whole: Leaderboard,
+        outcome: inout SubmissionOutcome, _ record: inout RecordBuilder
+    ) throws(Refusal) {
+        let before = entries(before: operation, in: whole, isUnverified: stored != nil)
+        try shard.admit(&operation, to: whole, outcome: &outcome, into: &record)
+        if let stored { save(stored, in: whole, &record) }
+        noteEntry(operation, as: stored?.run.id, replacing: before, in: whole, into: &record)
+    }
+
+    private func newRun(
+        _ operation: SubmissionOperation, _ arrival: RunArrival, in whole: Leaderboard, at time: Timestamp
+    )
+        -> StoredRun
+    {
+        let number = whole.runTally.lastNumber + 1
+        // With the time, a verdict from before a restore can't meet another run that has the same number.
+        let source = [UInt64(number), UInt64(bitPattern: time.milliseconds), whole.incarnation]
+        var run = Run(
+            id: arrival.ticket?.id ?? RunID(value: source.withUnsafeBytes { ChainHash.digest(of: $0) }.low),
+            user: Array(operation.user), state: .unverified, score: operation.score, at: operation.at)
+        (run.seed, run.startedAt, run.isRanked) = (
+            arrival.ticket?.seed, arrival.ticket?.startedAt, !operation.isDeferred
+        )
+        (run.metadata, run.attachmentByteCount) = (Array(operation.metadata), operation.attachmentByteCount)
+        run.build = SubmissionTerms(checked: operation.terms).build
+        _ = forEachAttribute(in: operation.attributes) { name, value in
+            run.attributes.append(
+                .init(name: String(decoding: name, as: UTF8.self), value: String(decoding: value, as: UTF8.self)))
+        }
+        return StoredRun(
+            run: run, number: number, terms: Array(operation.terms), lateSeasons: Array(operation.lateSeasons))
+    }
+
+    /// Adds a run to the queue, within the limits of its player, their address and the leaderboard.
+    private func hold(
+        _ stored: StoredRun, _ operation: SubmissionOperation, isHidden: Bool, within share: StorageShare?,
+        in whole: Leaderboard, _ record: inout RecordBuilder
+    ) throws(Refusal) {
+        let tally = whole.runTally
+        let queue = StoragePool(
+            id: UInt64(whole.number) << 2 | 1, limit: min(Self.waitingCountMax, shard.settings.flaggedCountMax),
+            used: tally.waitingCount - tally.rankedCount, shareMin: 16)
+        let limits = isHidden || queue.used >= queue.limit / 2 ? Self.tightLimits : Self.playerLimits
+        let own = whole.numberedRuns(in: [.pending, .review], of: stored.run.user, limit: Self.playerLimits.total)
+            .compactMap { whole.storedRun($0.id) }
+        let rivals = whole.rivals(of: stored, among: own)
+        var refusal: Refusal?
+        do { try share?.require(placeIn: queue) } catch { refusal = error }
+        if queue.used >= queue.limit { refusal = .shareUsed(what: "waiting runs of a leaderboard", limit: queue.limit) }
+        if own.count >= limits.total { refusal = .shareUsed(what: "waiting runs of one player", limit: limits.total) }
+
+        // A player who improves needs no further place, and never loses their best.
+        var replaced: StoredRun?
+        if refusal != nil || rivals.count >= limits.rivals, let worst = rivals.last,
+            rivals.count > 1 || whole.ranks(stored.run, before: worst.run)
+        {
+            replaced = worst
+        } else if let refusal {
+            throw refusal
+        }
+        // Nobody's address is known when it is accepted.
+        let growth = rivals.isEmpty ? try share?.growth(by: operation, in: whole) : nil
+        try openSeasons(awaiting: operation, in: whole, into: &record)
+        if let growth { share?.charge(growth, in: whole) }
+        if let replaced {
+            finish(replaced, as: .expired, reason: "A better run of this player is waiting.", in: whole, &record)
+        } else {
+            share?.charge(placeIn: queue)
+        }
+        enqueue(stored, in: whole, &record)
+    }
+}
+
+extension Leaderboard {
+    /// The runs that compete with one for exactly the same entries, best first.
+    fileprivate func rivals(of new: StoredRun, among others: [StoredRun]) -> [StoredRun] {
+        func isPlain(_ stored: StoredRun) -> Bool {
+            let terms = SubmissionTerms(checked: stored.terms)
+            return !stored.run.isRanked && terms.override == nil && terms.condition == nil
+        }
+        guard keepsBestRun, !others.isEmpty, isPlain(new) else { return [] }
+        let windows = form.definition.windows.filter { $0.snapshotsKept == nil }
+        let seasons = windows.map { season(of: $0, at: new.run.at)?.id }
+        return others.filter { other in
+            isPlain(other) && other.run.attributes == new.run.attributes && other.lateSeasons == new.lateSeasons
+                && windows.map { season(of: $0, at: other.run.at)?.id } == seasons
+        }.sorted { ranks($0.run, before: $1.run) }
+    }
+
+    fileprivate func ranks(_ run: Run, before other: Run) -> Bool {
+        let count = min(rules.columns.count, run.score.count, other.score.count)
+        guard let index = (0..<count).first(where: { run.score[$0] != other.score[$0] }) else {
+            return run.at < other.at
+        }
+        return rules.columns[index].isBetter(run.score[index], than: other.score[index])
+    }
+}

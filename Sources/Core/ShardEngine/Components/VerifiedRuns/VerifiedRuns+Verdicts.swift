@@ -1,0 +1,128 @@
+package import Leaderboards
+package import ShardModel
+
+extension VerifiedRuns {
+    package func missing(toDecide id: RunID, in key: LeaderboardKey) -> [MissingPiece] {
+        if let piece = shard.missingWhole(key) { return [piece] }
+        guard let whole = shard.inMemory(key), let stored = whole.storedRun(id), !stored.run.state.isFinal else {
+            return []
+        }
+        let pieces = shard.missing(for: stored.batch(in: whole), at: [0], project: key.project)
+        return pieces.isEmpty && stored.run.isRanked ? missing(toReject: stored.run, in: whole) : pieces
+    }
+
+    /// Returns nil if accepting needs an attachment that is on disk: call it again with the bytes. A large one takes
+    /// several records, between which the command is put off.
+    ///
+    /// Precondition: the pieces returned by `missing(toDecide:in:)` are loaded.
+    package func decide(
+        _ id: RunID, _ verdict: Verdict, attachment: [UInt8]? = nil, onlyIfPending: Bool = false,
+        in key: LeaderboardKey, into record: inout RecordBuilder
+    ) throws(Refusal) -> Run? {
+        let whole = try shard.resident(key, at: record.time)
+        guard var stored = whole.storedRun(id) else { throw .objection(.unknownRun) }
+        guard verdict.reason?.utf8.count ?? 0 <= Verdict.reasonByteCountMax else {
+            throw .limitReached(what: "bytes in a reason", limit: Verdict.reasonByteCountMax)
+        }
+        let (run, state) = (stored.run, verdict.kind.state)
+        if run.state == state, state.isFinal || onlyIfPending { return whole.shownRun(id) }
+        let isOverdue = !run.isRanked && run.expiresAt ?? .never <= whole.time(at: record.time)
+        if run.state.isFinal || isOverdue || onlyIfPending && run.state != .pending { throw .objection(.runDecided) }
+        try record.reserve(record.room.scoreByteCountMax)
+        switch verdict.kind {
+        case .review:
+            (stored.run.state, stored.run.reason) = (.review, verdict.reason ?? run.reason)
+            save(stored, in: whole, &record)
+            return whole.shownRun(id)
+        case .reject: if run.isRanked { try withdraw(run, from: whole, into: &record) }
+        case .accept where run.isRanked: confirm(run, in: whole, into: &record)
+        case .accept where wasCleared(run, in: whole):
+            finish(stored, as: .expired, reason: "Its level was cleared.", in: whole, &record)
+            return whole.shownRun(id)
+        case .accept:
+            let evidence = whole.members.evidence(of: id)
+            guard let bytes = evidence.piece == nil ? evidence.bytes ?? [] : attachment else { return nil }
+            guard evidence.piece == nil || bytes.count == run.attachmentByteCount else { throw .objection(.busy) }
+            do { try accept(stored, attachment: bytes, in: whole, &record) } catch {
+                if error == .objection(.busy) { throw error }
+                // A refusal would have the verifier try again, while the run holds its season.
+                finish(stored, as: .rejected, reason: error.reasonForPlayer, in: whole, &record)
+                return whole.shownRun(id)
+            }
+        }
+        finish(stored, as: state, reason: verdict.reason, in: whole, &record)
+        return whole.shownRun(id)
+    }
+
+    /// Enters a waiting run at its original time. The plan and a tournament's attempts were checked when it arrived.
+    private func accept(_ stored: StoredRun, attachment: [UInt8], in whole: Leaderboard, _ record: inout RecordBuilder)
+        throws(Refusal)
+    {
+        let (user, upload) = (stored.run.user, stored.run.id.value)
+        try stored.withOperation(in: whole) { operation throws(Refusal) in
+            try recheck(&operation, in: whole, &record)
+            // The log has the attachment again, because levels store their own copies and a replay reads no piece.
+            try record.reserve(min(attachment.count, record.room.attachmentPartByteCount) + 1024)
+            let staged = AttachmentNote.upload(upload, of: user)
+            guard let rest = shard.attachments.lastPart(of: attachment[...], stagedAt: staged, in: whole, &record)
+            else {
+                throw record.putOff()
+            }
+            let extra = rest.count + record.room.runByteCountMax
+            try shard.reserveRoom(for: stored.batch(in: whole), in: whole, extra: extra, isPromised: true, &record)
+            (operation.hasPassedTrial, operation.isDeferred) = (true, true)
+            // If a restore makes the run wait again, its second acceptance has the same event.
+            let outer = shard.setCause(EventCause(.commit, in: whole, number: Int64(bitPattern: upload)), &record)
+            defer { shard.setCause(outer, &record) }
+            var outcome = SubmissionOutcome(status: .unchanged)
+            if rest.isEmpty { return try enter(&operation, unverified: nil, in: whole, outcome: &outcome, &record) }
+            let parts = whole.parts(of: operation.attributes)
+            _ = try shard.attachments.attach(rest, upload: upload, of: user, in: whole, parts, &record) {
+                record throws(Refusal) in
+                try enter(&operation, unverified: nil, in: whole, outcome: &outcome, &record)
+            }
+        }
+    }
+
+    /// Throws if a moderator, a new definition or another score has ruled a run out while it waited.
+    private func recheck(_ operation: inout SubmissionOperation, in whole: Leaderboard, _ record: inout RecordBuilder)
+        throws(Refusal)
+    {
+        let submitted = operation.score
+        do { operation.score = try whole.form.score(of: submitted) } catch { throw .score(error) }
+        whole.draft?.keepCountedValues(of: submitted, in: &operation.score, whole)
+        do { try whole.check(operation) } catch { throw .score(error) }
+        try shard.check(operation.attributes, whole, .promised)
+        if whole.isHeld(operation.user) { throw .objection(.busy) }
+        if whole.isStruck(operation) { throw .objection(.scoreStruck) }
+        if !operation.terms.isEmpty { try whole.checkTerms(of: operation) }
+        guard whole.form.hasParts else { return }
+        try shard.levels.admit(operation, to: whole, at: record.time)
+        shard.dimensionValues.makeRoom(for: operation.attributes, in: whole, into: &record)
+        try shard.requireParts(for: operation, of: whole)
+    }
+}
+
+extension Verdict.Kind {
+    fileprivate var state: Run.State {
+        switch self {
+        case .accept: .accepted
+        case .reject: .rejected
+        case .review: .review
+        }
+    }
+}
+
+extension Refusal {
+    /// Why a run doesn't count although its verifier has accepted it.
+    fileprivate var reasonForPlayer: String {
+        switch self {
+        case .score: "The score is outside the leaderboard's bounds."
+        case .objection(.buildRefused): "The leaderboard no longer accepts this build."
+        case .objection(.conditionFailed), .seasonClosed: "The score's condition no longer holds."
+        case .objection(.levelRetired), .objection(.levelCleared): "Its level was retired or cleared."
+        case .limitReached(let what, _): "The limit on \(what) was reached."
+        default: "The leaderboard no longer accepts this score."
+        }
+    }
+}

@@ -1,0 +1,157 @@
+package import Leaderboards
+package import ShardModel
+
+/// Players' scores that wait for a verdict, with their evidence (docs/internals/runs.md).
+///
+/// Invariant: a run that isn't ranked has changed no entry and made no event, unless it is accepted.
+package struct VerifiedRuns {
+    let shard: Shard
+
+    /// How many decided runs of one player stay readable.
+    static let decidedCountMax = 50
+
+    package func page(_ filter: RunFilter, in key: LeaderboardKey, now: Timestamp) throws(Refusal) -> RunPage {
+        let whole = try shard.use(key, now: now)
+        let states = filter.state.map { [$0] } ?? (filter.user == nil ? [.pending, .review] : Run.State.allCases)
+        let limit = min(max(filter.limit, 1), RunFilter.limitMax)
+        let found = whole.numberedRuns(in: states, of: filter.user, after: filter.after, limit: limit + 1)
+        var page = RunPage(runs: found.prefix(limit).compactMap { whole.shownRun($0.id) })
+        if found.count > limit { page.next = found[limit - 1].number }
+        page.waitingCount = whole.runTally.waitingCount
+        return page
+    }
+
+    package func run(_ id: RunID, in key: LeaderboardKey, now: Timestamp) throws(Refusal) -> Run {
+        guard let run = try shard.use(key, now: now).shownRun(id) else { throw .objection(.unknownRun) }
+        return run
+    }
+
+    /// Empty if the run has none. An export also reads those of a deleted leaderboard.
+    package func attachment(of id: RunID, in key: LeaderboardKey, now: Timestamp) throws(Refusal) -> EntryAttachment {
+        let whole =
+            if key.kind.isInTrash, let deleted = shard.inMemory(key) { deleted } else { try shard.use(key, now: now) }
+        guard whole.storedRun(id) != nil else { throw .objection(.unknownRun) }
+        return whole.members.evidence(of: id)
+    }
+
+    /// The leaderboards with waiting runs, of one project or all, including those on disk. In no order.
+    package func backlogs(project: String?) -> [RunBacklog] {
+        var found: [RunBacklog] = []
+        for key in shard.states.runs where project == nil || key.project == project {
+            var backlog: RunBacklog? =
+                switch shard.numbers[key].flatMap({ shard.leaderboards[$0] }) {
+                case .resident(let leaderboard): leaderboard.runBacklog
+                case .stored(let stored): stored.runBacklog.map { Note.value(validated: $0) }
+                case nil: nil
+                }
+            backlog?.leaderboard = key
+            if let backlog { found.append(backlog) } else { shard.states.runs.remove(key) }
+        }
+        return found
+    }
+
+    func updateList(_ key: LeaderboardKey, hasBacklog: Bool) {
+        if hasBacklog, !key.kind.isInTrash { shard.states.runs.insert(key) } else { shard.states.runs.remove(key) }
+    }
+
+    func save(_ stored: StoredRun, in whole: Leaderboard, _ record: inout RecordBuilder) {
+        shard.carryOut(RunOperation(leaderboard: whole.number, id: stored.run.id, stored: stored), into: &record)
+    }
+
+    func delete(_ id: RunID, in whole: Leaderboard, _ record: inout RecordBuilder) {
+        shard.carryOut(RunOperation(leaderboard: whole.number, id: id, stored: nil), into: &record)
+    }
+
+    /// Returns false if the player has none.
+    @discardableResult
+    func deleteAll(of user: [UInt8], in whole: Leaderboard, _ record: inout RecordBuilder) -> Bool {
+        guard whole.hasRuns(of: user) else { return false }
+        shard.carryOut(DropRunsOperation(leaderboard: whole.number, user: user), into: &record)
+        whole.recheckRuns()
+        return true
+    }
+
+    /// Lets a run wait for the leaderboard's verifier.
+    func enqueue(_ stored: StoredRun, in whole: Leaderboard, _ record: inout RecordBuilder) {
+        let rule = whole.form.definition.contest.runs?.verification ?? .init()
+        var stored = stored
+        stored.run.state = rule.verifier == .server ? .pending : .review
+        stored.run.expiresAt = whole.time(at: record.time).advanced(by: .seconds(rule.waitSeconds))
+        stored.queuedAt = record.time
+        save(stored, in: whole, &record)
+    }
+
+    /// Gives a run its final state, and frees its attachment.
+    func finish(
+        _ stored: StoredRun, as state: Run.State, reason: String?, in whole: Leaderboard, _ record: inout RecordBuilder
+    ) {
+        let decided = whole.numberedRuns(in: [.accepted, .rejected, .expired], of: stored.run.user)
+        if decided.count >= Self.decidedCountMax { delete(decided[0].id, in: whole, &record) }
+        var stored = stored
+        (stored.run.state, stored.run.reason, stored.run.decidedAt) = (state, reason, whole.time(at: record.time))
+        (stored.run.expiresAt, stored.run.attachmentByteCount) = (nil, 0)
+        save(stored, in: whole, &record)
+        shard.removeNotes(AttachmentNote.upload(stored.run.id.value, of: stored.run.user), of: whole, &record)
+        whole.recheckRuns()
+    }
+
+    /// Ends the waits that are over and deletes old runs, until the step is large enough. Returns how many there were.
+    func expire(in whole: Leaderboard, into record: inout RecordBuilder) -> Int {
+        var count = 0
+        while count < 64, record.hasRoomForDueWork, whole.nextRunExpiry ?? .never <= record.time,
+            var stored = whole.runIDs(withPrefix: RunNote.deadlines, limit: 1).first.flatMap(whole.storedRun)
+        {
+            if stored.run.state.isFinal {
+                delete(stored.run.id, in: whole, &record)
+            } else if stored.run.isRanked {
+                // An outage of the verifier must not remove honest entries.
+                (stored.run.state, stored.run.expiresAt) = (.review, nil)
+                save(stored, in: whole, &record)
+            } else {
+                finish(stored, as: .expired, reason: nil, in: whole, &record)
+            }
+            count += 1
+            record.work += 4
+        }
+        return count
+    }
+}
+
+extension Leaderboard {
+    func shownRun(_ id: RunID) -> Run? {
+        guard var run = storedRun(id)?.run else { return nil }
+        run.display = form.definition.display(of: run.score)
+        return run
+    }
+}
+
+extension VerifiedRuns: ShardComponent {
+    static var storage: [ComponentStorage] {
+        [
+            .notes([
+                "\u{DB}": StoredRun.self, "\u{DC}": RunID.self, "\u{DD}": RunID.self, "\u{DE}": RunID.self,
+                "\u{DF}": RunID.self, "\u{E0}": RunTally.self,
+            ]),
+            resultNotes,
+        ]
+    }
+    static let payer = Payer.player
+
+    func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) throws(Refusal) {
+        try handleResults(event, into: &record)
+        switch event {
+        case .erasure(let erasure), .selfErasure(let erasure):
+            let (user, whole) = (erasure.user, erasure.leaderboard)
+            if whole.hasRunNotes { erasure.changes.append { deleteAll(of: user, in: whole, &$0) } }
+        case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .projectErasure, .purge:
+            // Acceptance checks a run against the definition of that time.
+            break
+        }
+    }
+
+    func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {
+        data.runs += leaderboard.numberedRuns(in: Run.State.allCases, of: user).compactMap {
+            leaderboard.shownRun($0.id)
+        }
+    }
+}

@@ -43,12 +43,10 @@ package struct RunTickets {
     }
 
     /// Checks a score's ticket without using it up, and dates the score within the run. Nil if it has and needs none.
-    ///
-    /// - Parameter isChecked: false if the score has passed its trial, so that quotas no longer stop it
     @inline(never)
     func check(
         _ bytes: UnsafeRawBufferPointer, for operation: inout SubmissionOperation, isFromPlayer: Bool,
-        isChecked: Bool = true, in whole: Leaderboard, at time: Timestamp
+        in whole: Leaderboard, at time: Timestamp
     ) throws(Refusal) -> Ticket? {
         if bytes.isEmpty {
             if isFromPlayer, whole.form.definition.contest.runs?.isRequired == true { throw .objection(.runRequired) }
@@ -74,10 +72,8 @@ package struct RunTickets {
             guard let units = whole.form.definition.notations[column]?.format?.unitsPerSecond else { continue }
             if operation.score.value(column).double > ageSeconds * units { throw .objection(.runTooFast) }
         }
-        if isChecked {
-            try share(of: operation, in: whole, at: time)?.require(Self.growth, keepingReserve: false)
-            try whole.account?.require(Self.growth)
-        }
+        try share(of: operation, in: whole, at: time)?.require(Self.growth, keepingReserve: false)
+        try whole.account?.require(Self.growth)
         operation.at = min(max(operation.at, ticket.startedAt), season?.lastInstant ?? .never)
         return ticket
     }

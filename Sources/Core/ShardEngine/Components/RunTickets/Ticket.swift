@@ -64,7 +64,7 @@ enum TicketNote {
 extension Leaderboard {
     /// When the next used tickets can be forgotten, by its own clock.
     var nextTicketSweep: Timestamp? {
-        guard form.definition.contest.runs != nil, hasNotes, let key = members.notes.firstKey(from: TicketNote.allUsed),
+        guard form.hasRunRule, hasNotes, let key = members.notes.firstKey(from: TicketNote.allUsed),
             key.starts(with: TicketNote.allUsed)
         else { return nil }
         let minute: Int64 = key.dropFirst().prefix(4).reduce(0) { $0 << 8 | Int64($1) }

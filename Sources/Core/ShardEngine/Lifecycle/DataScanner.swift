@@ -119,12 +119,14 @@ package struct DataScanner {
                 (player.data.isHidden, player.data.dimensions) = (false, [:])
             }
             for row in player.data.rows { byteCount += player.user.count + (row.entry.metadata?.count ?? 0) }
+            stepCount += player.data.runs.count
+            for run in player.data.runs { byteCount += run.user.count + run.metadata.count }
             if player.data != PlayerData() { page.players.append(player) }
         }
         if isWhole { page.addNotes(of: leaderboard, from: cursor) { nonMember(inNote: $0, $1, of: leaderboard) } }
     }
 
-    /// Seats, strikes and claims can belong to players who have no entry.
+    /// Seats, strikes, runs and claims can belong to players who have no entry.
     private func nonMember(inNote key: [UInt8], _ value: Notes.Bytes, of leaderboard: Leaderboard) -> DataScan.Player? {
         key.withUnsafeBytes { bytes -> DataScan.Player? in
             var reader = ByteReader(bytes)
@@ -141,6 +143,9 @@ package struct DataScanner {
             case "Q":
                 let strike: PlayerScore = Note.value(validated: Array(value))
                 return player(strike.user) { $1.strikes = [strike] }
+            case "\u{DB}":
+                let stored: StoredRun = Note.value(validated: Array(value))
+                return player(stored.run.user) { $1.runs = [leaderboard.shownRun(stored.run.id) ?? stored.run] }
             case "s":
                 _ = run()
                 let season = String(decoding: run(), as: UTF8.self)

@@ -53,6 +53,9 @@ package struct PlayerData: Hashable, Sendable {
     package var leagueMoves: [String: String] = [:]
     package var claims: [SeasonClaim] = []
     package var strikes: [PlayerScore] = []
+    package var runs: [Run] = []
+    /// Like `Row.holder`, for `runs`.
+    package var runHolder: LeaderboardKey?
     /// Only of a deleted leaderboard, which the review queue doesn't reach.
     package var reviews: [ScoreReview] = []
     /// The time up to which replays have removed their scores.

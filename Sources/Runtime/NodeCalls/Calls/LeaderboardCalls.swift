@@ -14,6 +14,8 @@ package enum LeaderboardCalls {
         TrashQuestion.self, UndeletionRequest.self, TrashPurgeRequest.self, TrashErasureRequest.self,
         LevelsQuestion.self, LevelSettingsRequest.self, LevelClearRequest.self,
         ClearRequest.self, ClearedCopiesQuestion.self,
+        RunsQuestion.self, RunQuestion.self, RunAttachmentQuestion.self, RunExportRequest.self, VerdictRequest.self,
+        RunBacklogsQuestion.self, StartRunRequest.self,
         CompanionsQuestion.self, CompanionRankingQuestion.self, InboxQuestion.self,
         InboxReadRequest.self, SessionChange<InboxReadRequest>.self,
         AbsencesQuestion.self, RestoreStepRequest.self, SelfErasureListing.self, ErasedPlacesQuestion.self,

@@ -58,6 +58,7 @@ extension LeaderboardService {
         for index in found.rows.indices where found.rows[index].entry.attachmentByteCount != nil {
             found.rows[index].holder = source.key
         }
+        if !found.runs.isEmpty { found.runHolder = source.key }
         for source in found.unread { found.rows += try await data(of: user, in: source, of: key).rows }
         found.unread = []
         return found

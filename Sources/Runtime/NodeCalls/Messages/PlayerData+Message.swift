@@ -3,9 +3,33 @@ package import ShardModel
 
 extension PlayerData: FieldCoded {
     package static let layout = Layout(Self.init).then(
-        .flag(\.isHidden), .dictionary(\.dimensions, .text(\.self), .text(\.self)), .value(\.rows), .optional(\.seat),
+        .value(\.head), .dictionary(\.dimensions, .text(\.self), .text(\.self)), .value(\.rows), .optional(\.seat),
         .dictionary(\.leagueMoves, .text(\.self), .text(\.self)), .value(\.claims), .value(\.strikes),
         .value(\.reviews), .optionalTime(\.excludedUntil), .value(\.unread))
+
+    private var head: Head {
+        get { Head(isHidden: isHidden, runs: runs) }
+        set { (isHidden, runs) = (newValue.isHidden, newValue.runs) }
+    }
+}
+
+/// A byte: 1 if the player is hidden, and 2 more if runs follow, which need `LogRevision` 3.
+private struct Head {
+    let isHidden: Bool
+    let runs: [Run]
+}
+
+extension Head: ByteCoded {
+    func write(to writer: inout ByteWriter) {
+        writer.writeCount((isHidden ? 1 : 0) + (runs.isEmpty ? 0 : 2))
+        if !runs.isEmpty { runs.write(to: &writer) }
+    }
+
+    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        let flags = try reader.readCount(atMost: 3)
+        isHidden = flags & 1 != 0
+        runs = try flags & 2 == 0 ? [] : reader.readValue()
+    }
 }
 
 extension PlayerData.Source: FieldCoded {

@@ -92,5 +92,5 @@ extension PlayerLinks {
 }
 
 extension PlayerData {
-    package var hasPlayed: Bool { !(rows.isEmpty && claims.isEmpty && strikes.isEmpty) }
+    package var hasPlayed: Bool { !(rows.isEmpty && claims.isEmpty && strikes.isEmpty && runs.isEmpty) }
 }

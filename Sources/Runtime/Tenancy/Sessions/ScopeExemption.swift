@@ -2,7 +2,7 @@ internal import ControlPlane
 
 /// Who may make a request without having its scope.
 package enum ScopeExemption: Sendable {
-    case nobody, publishableKeys
+    case nobody, publishableKeys, adminKeys
     /// Players with one of Laurel's own tokens.
     case sessions
 }
@@ -22,6 +22,7 @@ extension Caller {
         switch request.exemption {
         case .nobody: return false
         case .publishableKeys: return isPublishable
+        case .adminKeys: return scopes.contains(.admin)
         case .sessions: return sessionGeneration != nil
         }
     }

@@ -230,6 +230,7 @@ extension JSONWriter {
     fileprivate mutating func leaderboard(_ id: String, _ data: PlayerData) {
         member("id", id)
         members(of: data, withEntries: true)
+        if !data.runs.isEmpty { objects("runs", data.runs) { $0.members(of: $1, on: id) } }
     }
 
     package mutating func members(of data: PlayerData, withEntries: Bool) {

@@ -139,9 +139,17 @@ extension GameExport {
                 if let attachment { $0.member("attachment", base64(attachment) as String) }
             }
         }
+        for run in player.data.runs {
+            let request = RunExportRequest(board.key, run.id, holder: holder)
+            let attachment = run.attachmentByteCount == 0 ? nil : try await service.apply(request).value.bytes
+            try await board.add("run") {
+                $0.members(of: run, on: nil)
+                if let attachment { $0.member("attachment", base64(attachment) as String) }
+            }
+        }
         for review in player.data.reviews { try await board.output.add(Review(review, on: board.key)) }
         var rest = player.data
-        (rest.rows, rest.reviews) = ([], [])
+        (rest.rows, rest.reviews, rest.runs) = ([], [], [])
         if rest == PlayerData() { return }
         try await board.add("player") {
             $0.player(player.user)

@@ -101,6 +101,16 @@ extension Problem {
         case .levelRetired: self.init(.levelRetired, "It can be read, but takes no more scores.")
         case .levelCleared: self.init(.levelCleared, "The score is older than the last clear of its level.")
         case .unknownLevel: self.init(.unknownLevel, "The level isn't declared, and has no scores.")
+        case .noRuns: self.init(.runsNotEnabled, "Add runs to the leaderboard's definition.")
+        case .runRequired: self.init(.runRequired, "Start a run, and send its ticket as the score's run.")
+        case .runInvalid:
+            self.init(.runInvalid, "The ticket is damaged, or is for another leaderboard, player, level or season.")
+        case .runExpired: self.init(.runExpired, "Start a new run.")
+        case .runTooFast: self.init(.runTooFast, "The submitted time is longer than the ticket's age.")
+        case .runUsed:
+            self.init(.runUsed, "A ticket counts once. Retry with the same Idempotency-Key, or start a new run.")
+        case .unknownRun: self.init(.runNotFound, "The run isn't stored, or belongs to another player.")
+        case .runDecided: self.init(.runDecided, "The run has expired or has a different final verdict.")
         case .noTournament: self.init(.noTournament, "Add tournament to the leaderboard's definition.")
         case .notJoined: self.init(.notJoined, "The user has to join this season of the tournament first.")
         case .joiningClosed: self.init(.joiningClosed, "The time for joining this season is over.")

@@ -103,6 +103,14 @@ package enum ProblemCode: String, CaseIterable, ErrorCode {
     case buildRefused = "build_refused"
     case unknownReceipt = "unknown_receipt"
     case attachmentNotFound = "attachment_not_found"
+    case runsNotEnabled = "runs_not_enabled"
+    case runRequired = "run_required"
+    case runInvalid = "run_invalid"
+    case runExpired = "run_expired"
+    case runTooFast = "run_too_fast"
+    case runUsed = "run_used"
+    case runNotFound = "run_not_found"
+    case runDecided = "run_decided"
     case noTournament = "no_tournament"
     case notJoined = "not_joined"
     case joiningClosed = "joining_closed"
@@ -222,6 +230,14 @@ extension ProblemCode {
         case .buildRefused: (422, "The build may not send scores")
         case .attachmentNotFound: (404, "The entry has no attachment")
         case .unknownReceipt: (404, "No score with this key is remembered")
+        case .runsNotEnabled: (409, "The leaderboard has no runs")
+        case .runRequired: (422, "The score needs a run")
+        case .runInvalid: (422, "The run's ticket is not valid")
+        case .runExpired: (422, "The run's ticket has expired")
+        case .runTooFast: (422, "The run ended too soon")
+        case .runUsed: (409, "The run's ticket was already used")
+        case .runNotFound: (404, "There is no such run")
+        case .runDecided: (409, "The run is already decided")
         case .noTournament: (404, "The leaderboard has no tournament")
         case .notJoined: (409, "The user hasn't joined")
         case .joiningClosed: (409, "It is too late to join")

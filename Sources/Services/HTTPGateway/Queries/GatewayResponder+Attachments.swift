@@ -30,7 +30,12 @@ extension GatewayResponder {
         }
         var headers = question.options.headers(of: found)
         headers[.eTag] = found.value.entityTag
-        // Players choose the bytes, so a browser must never interpret them.
+        return download(content, headers: headers)
+    }
+
+    /// Players choose the bytes, so a browser must never interpret them.
+    func download(_ content: [UInt8], headers: HTTPFields = [:]) -> Response {
+        var headers = headers
         headers[.contentType] = "application/octet-stream"
         headers[.contentDisposition] = "attachment"
         headers[.xContentTypeOptions] = "nosniff"

@@ -78,12 +78,14 @@ struct Route: Hashable, @unchecked Sendable {
 
 extension GatewayResponder {
     /// All routes, in the order in which they are matched: the most frequent first.
-    static let routes: [Route] = [
+    static let routes: [Route] = Array(routeGroups.joined())
+
+    private static let routeGroups: [[Route]] = [
         rankingRoutes, [updateRoute, friendRankingRoute], sessionRoutes, healthRoutes, uploadRoutes, leaderboardRoutes,
         seasonRoutes, distributionRoutes, inboxRoutes,
         searchRoutes, liveRoutes, siteRoutes, eventRoutes, moderationRoutes, reviewRoutes, replayRoutes, atomicRoutes,
         receiptRoutes, [attachmentRoute], tournamentRoutes, rewardRoutes, resultRoutes, groupRoutes, profileRoutes,
         strikeRoutes, playerExportRoutes, testingRoutes, trashRoutes, adoptionRoutes, deviceRoutes, blockRoutes,
-        clearRoutes, followingRoutes, circleRoutes, levelRoutes,
-    ].flatMap { $0 }
+        clearRoutes, followingRoutes, circleRoutes, levelRoutes, [startRunRoute], verdictRoutes,
+    ]
 }

@@ -31,9 +31,16 @@ extension Route {
         "GET /v1/users/{user}/export", "DELETE /v1/users/{user}", "POST /v1/players/{user}/transfer-codes",
     ]
 
+    /// Reads for players, whose handlers require the scope `admin` of any other caller.
+    private static let forAdminKeys: Set<String> = [
+        "GET /v1/leaderboards/{id}/runs", "GET /v1/leaderboards/{id}/runs/{run}",
+        "GET /v1/leaderboards/{id}/runs/{run}/attachment",
+    ]
+
     static func exemption(of method: HTTPRequest.Method, _ template: String) -> ScopeExemption {
         let name = "\(method.rawValue) \(template)"
         if forPublishableKeys.contains(name) { return .publishableKeys }
+        if forAdminKeys.contains(name) { return .adminKeys }
         return forSessions.contains(name) ? .sessions : .nobody
     }
 }

@@ -28,6 +28,7 @@ extension JSONWriter {
     mutating func brief(_ outcome: SubmissionOutcome, _ nameFailure: SubmissionAnswer.NameFailure?) {
         object {
             $0.member("accepted", outcome.isAccepted)
+            if let run = outcome.pendingRun { $0.pending(run) }
             if !outcome.levels.isEmpty { $0.array("levels", outcome.levels) { $0.brief($1.outcome, nil) } }
             if !outcome.windows.isEmpty { $0.array("windows", outcome.windows) { $0.window($1) } }
             if outcome.isReplay { $0.member("replayed", true) }
@@ -39,6 +40,13 @@ extension JSONWriter {
     mutating func members(of outcome: SubmissionOutcome) {
         rankings(of: outcome)
         if !outcome.levels.isEmpty { levels(outcome.levels) }
+        if let run = outcome.pendingRun { pending(run) }
+    }
+
+    @inline(never)
+    private mutating func pending(_ run: RunID) {
+        member("pending", true)
+        member("run", run.description)
     }
 
     private mutating func levels(_ levels: [LevelOutcome]) {

@@ -82,6 +82,7 @@ extension GatewayResponder {
             ("unchanged", tally.unchanged), ("rejected", tally.rejected), ("skipped", tally.skipped),
         ]
         if tally.acceptedOnLevels > 0 { counts.append(("levels_accepted", tally.acceptedOnLevels)) }
+        if tally.pending > 0 { counts.append(("pending", tally.pending)) }
         problem.counts = counts.map { Problem.Count($0, $1) } + problem.counts
         return problem
     }

@@ -10,6 +10,8 @@ struct UploadTally {
     private(set) var lastLine: UInt64 = 0
     private(set) var accepted = 0
     private(set) var unchanged = 0
+    /// Lines that await a verdict.
+    private(set) var pending = 0
     /// Accepted or unchanged lines that changed the all-time entry of a level.
     private(set) var acceptedOnLevels = 0
     private(set) var rejected = 0
@@ -36,6 +38,7 @@ struct UploadTally {
                 if outcome.isAcceptedOnLevel { acceptedOnLevels += 1 }
                 switch outcome.status {
                 case .accepted: accepted += 1
+                case .unchanged where outcome.pendingRun != nil: pending += 1
                 case .unchanged: unchanged += 1
                 case .refused(.alreadyUploaded): skipped += 1
                 case .refused(let refusal): refuse(submission.line, Problem(refusal, of: submission), &errors)
@@ -65,7 +68,7 @@ struct UploadTally {
 
     /// Rewords the problem that stopped one part, so that it is true of the whole upload.
     func qualified(_ problem: Problem) -> Problem {
-        guard accepted + unchanged > 0 else { return problem }
+        guard accepted + unchanged + pending > 0 else { return problem }
         var problem = problem
         problem.detail = problem.detail.replacing("Nothing was changed.", with: "Some lines have already counted.")
         return problem
@@ -105,6 +108,7 @@ extension JSONWriter {
         member("rejected", tally.rejected)
         member("skipped", tally.skipped)
         if tally.acceptedOnLevels > 0 { member("levels_accepted", tally.acceptedOnLevels) }
+        if tally.pending > 0 { member("pending", tally.pending) }
         if tally.late > 0 { member("late", tally.late) }
         if tally.failedNames > 0 { member("names_failed", tally.failedNames) }
         member("position", tally.position)

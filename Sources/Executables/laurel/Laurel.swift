@@ -40,7 +40,7 @@ struct Laurel: AsyncParsableCommand {
         Import.self,
         CopyRedis.self, Export.self,
         Sets.self, Reviews.self, Strikes.self, Players.self, FriendsCommand.self, CirclesCommand.self,
-        DeviceKeys.self, Webhooks.self,
+        RunsCommand.self, DeviceKeys.self, Webhooks.self,
         Databases.self, Backup.self, Restore.self, RestorePart.self,
         Migrate.self, Dashboard.self, OwnToken.self, Health.self, Doctor.self, SlowLog.self, Size.self,
     ]

@@ -32,11 +32,12 @@ extension AdminOptions {
 
 /// The last page of a response, with the items of all pages in its `lists`. Stops once the first has `countMax`.
 func allPages(
-    of lists: String..., countMax: Int = .max, _ fetch: (_ cursor: String?, _ limit: String) async throws -> JSONValue
+    of lists: String..., countMax: Int = .max, pageSize: Int = 1000,
+    _ fetch: (_ cursor: String?, _ limit: String) async throws -> JSONValue
 ) async throws -> JSONValue {
     var (page, items) = (JSONValue.null, lists.map { _ in [JSONValue]() })
     repeat {
-        page = try await fetch(page[text: "next"], String(min(1000, countMax - items[0].count)))
+        page = try await fetch(page[text: "next"], String(min(pageSize, countMax - items[0].count)))
         for (index, list) in lists.enumerated() { items[index] += page[list: list] }
     } while page[text: "next"] != nil && items[0].count < countMax
     return zip(lists, items).reduce(page) { $0.setting($1.0, to: .array($1.1)) }

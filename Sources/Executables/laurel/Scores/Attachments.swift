@@ -24,7 +24,9 @@ struct Attachments: AsyncParsableCommand {
             let body = JSONValue.object(members + [JSONValue.Member("attachment", .string(text))])
             let answer = try await project.client().send(.post, "scores/update", body: body, requestKey: idempotencyKey)
             try show(answer, text: Table(["leaderboard", "user", "accepted", "score", "rank"], [answer]).text)
-            if !json { Output.levels(of: [answer]) }
+            if json { return }
+            Output.levels(of: [answer])
+            Output.pendingRun(of: answer)
         }
 
         private func content() throws -> Data {
@@ -52,11 +54,17 @@ struct Attachments: AsyncParsableCommand {
         @OptionGroup var project: ProjectOptions
 
         func run() async throws {
-            // A player chose the bytes, which may contain escape sequences.
-            if isatty(STDOUT_FILENO) == 1 { throw Failure(.usage, "An attachment is binary. Redirect it to a file.") }
             let query = AdminClient.text(of: [("window", window), ("season", season), ("dimension", dimension)])
             let path = "leaderboards/\(escaped(id))/entries/\(escaped(user))/attachment" + query
-            try await project.client().download(path, to: Output.write)
+            try await project.writeAttachment(at: path)
         }
+    }
+}
+
+extension ProjectOptions {
+    func writeAttachment(at path: String) async throws {
+        // A player chose the bytes, which may contain escape sequences.
+        if isatty(STDOUT_FILENO) == 1 { throw Failure(.usage, "An attachment is binary. Redirect it to a file.") }
+        try await client().download(path, to: Output.write)
     }
 }

@@ -9,6 +9,8 @@ struct Receipt: AsyncParsableCommand {
     func run() async throws {
         let receipt = try await board.ask(.get, "receipts/\(escaped(idempotencyKey))")
         try board.show(receipt, "accepted", "score", "rank", "previous_rank")
-        if !board.json { Output.levels(of: [receipt]) }
+        if board.json { return }
+        Output.levels(of: [receipt])
+        Output.pendingRun(of: receipt)
     }
 }

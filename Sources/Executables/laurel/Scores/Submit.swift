@@ -24,6 +24,10 @@ struct Submit: AsyncParsableCommand, OutputOptions {
 }
 
 extension Output {
+    static func pendingRun(of result: JSONValue) {
+        if result[text: "run"] != nil { say("The score was held for a verdict, as \(result[cell: "run"]).") }
+    }
+
     /// Prints a second table if the results have outcomes on levels.
     static func levels(of results: [JSONValue]) {
         let rows = results.flatMap { result in result[list: "levels"].map { $0.setting("user", to: result["user"]) } }

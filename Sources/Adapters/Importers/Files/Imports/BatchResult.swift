@@ -6,6 +6,7 @@ struct BatchResult {
     private(set) var count = 1
     /// In any of its rankings.
     private(set) var isAccepted = false
+    private(set) var isPending = false
     private(set) var isReplay = false
     private(set) var isTransient = false
     private(set) var code: String?
@@ -45,6 +46,7 @@ struct BatchResult {
             switch name {
             case _ where name.equals("accepted"): if try scanner.isTrue() { isAccepted = true }
             case _ where name.equals("replayed"): isReplay = try scanner.isTrue()
+            case _ where name.equals("pending"): isPending = try scanner.isTrue()
             case _ where name.equals("late"): isLate = try scanner.isTrue()
             case _ where name.equals("code"): code = try scanner.string().string
             case _ where name.equals("status"):

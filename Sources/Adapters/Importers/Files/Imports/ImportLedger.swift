@@ -4,7 +4,7 @@ import Formats
 package final class ImportLedger {
     /// A row with several lines has the greatest of their outcomes.
     package enum Outcome: Int, CaseIterable {
-        case importedBefore, unchanged, entered, merged, late, refused
+        case importedBefore, unchanged, entered, merged, pending, late, refused
     }
 
     /// The node asks for a retry.
@@ -28,7 +28,9 @@ package final class ImportLedger {
     package subscript(outcome: Outcome) -> Int { counts[outcome.rawValue] }
 
     package var summary: String {
-        let rare = [(Outcome.merged, "merged"), (.late, "late")].filter { self[$0.0] > 0 }
+        let rare = [(Outcome.merged, "merged"), (.pending, "await a verdict"), (.late, "late")].filter {
+            self[$0.0] > 0
+        }
         let usual: [(Outcome, String)] = [
             (.entered, "entered"), (.unchanged, "changed nothing"), (.importedBefore, "were imported before"),
         ]
@@ -50,6 +52,8 @@ package final class ImportLedger {
                 }
             } else if result.isReplay {
                 for line in lines { count(line.row, as: .importedBefore) }
+            } else if result.isPending {
+                for line in lines { count(line.row, as: .pending) }
             } else {
                 for line in lines {
                     count(line.row, as: line.isMerged ? .merged : result.isAccepted ? .entered : .unchanged)

@@ -20,6 +20,7 @@ struct FeatureTableTests {
         "build/authentication": ["AuthorizationTests", "LimitTests"],
         "build/formats": ["test_display"],
         "build/attachments": ["test_attachments", "test_storage_shares", "test_twin"],
+        "build/verified-runs": ["test_runs", "test_verifier", "test_twin"],
         "build/chat": ["test_chat"],
         "build/guests": ["test_guests", "test_linked_accounts", "test_twin"],
         "build/friends": ["FollowTests", "test_friends"],

@@ -195,6 +195,15 @@ extension Route: CustomTestStringConvertible {
         Row(method: .put, path: "/v1/leaderboards/race/levels/a", needs: .admin, body: "{}", success: 404),
         Row(method: .delete, path: "/v1/leaderboards/race/levels/a", needs: .admin, success: 404),
         Row(method: .post, path: "/v1/leaderboards/race/levels/a/clear", needs: .admin, success: 404),
+        Row(method: .post, path: "/v1/leaderboards/race/runs", needs: .write, body: #"{"user":"ann"}"#, success: 404),
+        Row(method: .get, path: "/v1/leaderboards/race/runs", needs: .admin, success: 404),
+        Row(method: .get, path: "/v1/leaderboards/race/runs/run_0000000000000001", needs: .admin, success: 404),
+        Row(
+            method: .get, path: "/v1/leaderboards/race/runs/run_0000000000000001/attachment", needs: .admin,
+            success: 404),
+        Row(
+            method: .post, path: "/v1/leaderboards/race/runs/run_0000000000000001/verdict", needs: .admin,
+            body: #"{"verdict":"accept"}"#, success: 404),
         Row(method: .get, path: "/v1/leaderboards/race/groups", needs: .read, success: 404),
         Row(method: .get, path: "/v1/leaderboards/race/groups/a", needs: .read, success: 404),
         Row(method: .put, path: "/v1/leaderboards/race/memberships/ann?group=a", needs: .write, success: 404),
@@ -217,6 +226,7 @@ extension Route: CustomTestStringConvertible {
     static func refusal(_ route: Route, _ row: Row, _ credential: Credential) -> String? {
         guard let needs = row.needs else { return nil }
         func unless(_ scopes: Scopes) -> String? { scopes.isSuperset(of: needs) ? nil : "missing_scope" }
+        let readsRuns = route.method == .get && route.template.contains("/runs")
         switch credential {
         case .none: return "missing_api_key"
         case .malformed, .unknown, .revoked, .expired: return "invalid_api_key"
@@ -236,6 +246,8 @@ extension Route: CustomTestStringConvertible {
         case .otherPlayer where (forServers + privateLists).contains(route.testDescription): return "foreign_user"
         // The circle's shard decides.
         case .otherPlayer where route.template.hasPrefix("/v1/circles/"): return nil
+        // Each sees only their own.
+        case .player where readsRuns, .otherPlayer where readsRuns: return nil
         case .player: return unless([.read, .write])
         case .otherPlayer:
             // Players look receipts up among their own.

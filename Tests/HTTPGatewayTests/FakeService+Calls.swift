@@ -39,7 +39,7 @@ extension FakeService {
                 return NameLookup()
             }
         case is StrikesQuestion: answer = try await describe(question.key).map { _ in [PlayerScore]() }
-        case is LevelsQuestion: throw await noContest(in: question.key)
+        case is LevelsQuestion, is RunsQuestion, is RunQuestion: throw await noContest(in: question.key)
         case is ReceiptQuestion, is ResultQuestion, is ErasedPlacesQuestion, is RewardQuestion, is GroupQuestion:
             throw await noContest(in: question.key)
         case is ProfileQuestion, is ProfileSearchQuestion, is ReviewsQuestion, is ReviewedBoardsQuestion,
@@ -146,7 +146,7 @@ extension FakeService {
             let answers = try await submit(change.batch, project: change.key.project, upload: nil)
             answer = Positioned(answers.compactMap { try? $0.outcome.get() }, at: answers[0].position)
         case is TournamentRequest, is ClaimRequest, is ClaimUpgradeRequest, is ConfirmationRequest,
-            is MembershipRequest, is LevelSettingsRequest, is LevelClearRequest:
+            is MembershipRequest, is LevelSettingsRequest, is LevelClearRequest, is StartRunRequest:
             throw await noContest(in: change.key)
         default: preconditionFailure("the stand-in does not know \(Change.self)")
         }

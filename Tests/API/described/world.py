@@ -83,6 +83,8 @@ class World:
             request.target = request.target.replace("/ann/", f"/{self.guest['user']}/")
         elif name in ("listSourceGuests", "moderateSource"):
             request.target = request.target.replace("/ann/", f"/{self.guest['user']}/")
+        elif name in ("startRun", "listRuns", "getRun", "getRunAttachment", "decideRun"):
+            request.target = request.target.replace("/cup/", "/proofs/")
         elif name in ("listDevices", "signOutDevice"):
             request.target = request.target.replace("/ann/", f"/{LOST_GUEST}/")
 
@@ -122,6 +124,11 @@ class World:
         circle = self.change("POST", "/v1/circles", {"name": "Office", "owner": "ann"})
         self.words |= {"circle": [circle["id"]], "invitation_code": [circle["invitation_code"]],
                        "friend_code": [self.change("POST", "/v1/players/pal/friend-code")["friend_code"]]}
+        self.stage.ask("POST", "/v1/leaderboards/proofs/purge")
+        self.stage.create("proofs", {"runs": {"verify": {"by": "server"}}})
+        run = self.change("POST", "/v1/leaderboards/proofs/runs", {"user": "ann"})
+        held = {"leaderboard": "proofs", "user": "ann", "score": 1, "run": run["ticket"], "attachment": "YQ=="}
+        self.words["run"] = [self.change("POST", "/v1/scores/update", held)["run"]]
         self.words["receipt"] = [self.stage.ask("GET", "/v1/players/ann/inbox")["receipt"]]
         self.words["key"] = [f"renewal-{next(self.renewals)}", "k0"]
         score = {"leaderboard": "race", "user": "bob", "score": 1}
@@ -151,7 +158,7 @@ class World:
         """Keeps what later requests can send back."""
         for document in answer.documents()[:1]:
             for name, member in [("cursor", "next"), ("ticket", "ticket")]:
-                if document.get(member):
+                if document.get(member) and "seed" not in document:
                     self.words[name] = [document[member]]
             if "kept_until" in document:
                 self.words["replay"] = [document["id"]]

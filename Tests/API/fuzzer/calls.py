@@ -31,7 +31,7 @@ WEIGHTS = dict.fromkeys(ADMIN, 0.25) | dict.fromkeys(PUBLIC, 1) | {
     "endSeason": 3, "startReplay": 2, "setRules": 2, "changeSettings": 1, "health": 0.1, "readiness": 0.1, "deleteLeaderboard": 0.5}
 # The operation whose response has the ID that a path needs.
 SOURCES = {"replay": "startReplay", "review": "listReviews", "score_id": "listScores", "endpoint": "createEndpoint",
-           "circle": "createCircle",
+           "circle": "createCircle", "run_id": "listRuns",
            "event": "testEndpoint", "key_id": "createKey", "member": "addMember", "token": "createToken", "invitation": "inviteMember"}
 UPLOAD = {"type": "array", "maxItems": 3000, "items": {"$ref": "#/components/schemas/Submission"}}
 
@@ -43,6 +43,8 @@ def meaning(parameter: Document, operation: Operation) -> str:
             return "review" if operation.path.startswith("/v1/reviews") else "leaderboard"
         case "score", "path":
             return "score_id"
+        case "run", "path":
+            return "run_id"
         case "key", "path":
             return "key_id" if operation.name in ADMIN else "Idempotency-Key"
     return str(parameter["name"])
@@ -78,6 +80,11 @@ def make(name: str, chance: random.Random, temper: Temper, boards: dict[str, Doc
     if operation.bodies:
         call.content_type, schema = chance.choice(list(operation.bodies.items()))
         call.body = values.of(UPLOAD if name == "uploadScores" else schema, ("body",))
+    if name in ("submitScores", "submitAtomically", "uploadScores"):
+        # A ticket counts once, so it would get a whole list refused.
+        for update in (call.body if name == "uploadScores" else call.body.get("updates", [])):
+            if not (boards.get(board, {}).get("runs") and chance.random() < 0.1):
+                update.pop("run", None)
     if name == "submitAtomically":
         call.body["updates"] = list({(update["leaderboard"], update["user"]): update for update in call.body["updates"]}.values())
     if player := {"guest": "«guest»", "player": "ann"}.get(call.who):
@@ -124,6 +131,8 @@ def body(call: Call) -> str:
 
 def repaired(call: Call, problem: Document, fitting_share: float = 1) -> Call | None:
     """The call without what the node has refused. A schema can't say how fields depend on each other, but the node's errors do."""
+    if problem.get("code") in ("runs_not_enabled", "run_invalid", "run_used"):
+        problem = {"errors": [{"field": "run"}]}
     if fitting_share == 1 and not problem.get("errors"):
         return None
     mended = replace(call, parameters=dict(call.parameters), body=json.loads(json.dumps(call.body)))

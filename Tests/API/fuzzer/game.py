@@ -16,7 +16,8 @@ from fuzzer.target import FindingError, Target
 
 # Members of a response, and the reference that each becomes.
 REFERENCES = {"next": "next", "position": "position", "season": "season", "ticket": "ticket", "transfer_code": "transfer_code",
-              "friend_code": "friend_code", "invitation_code": "invitation_code", "event": "event", "deleted_at": "deleted_at"}
+              "friend_code": "friend_code", "invitation_code": "invitation_code", "event": "event", "deleted_at": "deleted_at",
+              "run": "run_id"}
 IDS = {source: name for name, source in calls.SOURCES.items()} | {"listSessions": "session", "listDeliveries": "event"}
 
 
@@ -107,6 +108,9 @@ class Game:
     def learn(self, call: Call, document: Document) -> None:
         if "columns" in document and "id" in document and not call.parameters.get("dry_run"):
             self.boards[document["id"]] = document
+        if call.operation == "startRun" and "ticket" in document:
+            self.known["run"] = document["ticket"]
+            return
         if call.operation == "deleteLeaderboard":
             self.boards.pop(call.parameters["id"], None)
         first = next((items[0] for items in document.values() if isinstance(items, list) and items and isinstance(items[0], dict)), {})

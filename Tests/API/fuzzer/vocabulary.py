@@ -31,7 +31,7 @@ WORDS: dict[str, list[Any]] = {
 WORDS["time_zone"] = WORDS["timezone"]
 # Each is known once a response has named it.
 REFERENCES = {"project", "tenant", "plan", "member", "token", "invitation", "session", "endpoint", "event", "replay", "review", "score_id",
-              "receipt",
+              "receipt", "run_id", "run",
               "circle", "friend_code", "invitation_code", "key_id", "ticket", "device_secret", "transfer_code", "id_token", "deleted_at"}
 CYCLES = [({"every"}, {"timezone", "at", *more}) for more in ([], [], ["snapshots"], ["count", "starting"], ["weekday", "day", "month"])]
 

@@ -222,6 +222,7 @@ struct MessageTests {
                 "set-names", "remove-name", "profile", "search-profiles", "names", "export-page",
                 "create", "update", "delete", "delete-version", "trash-list", "undelete", "trash-purge", "trash-erase",
                 "levels", "set-level", "clear-level", "clear", "cleared-copies",
+                "runs", "run-state", "run-attachment", "export-run", "decide-run", "run-backlogs", "start-run",
                 "companions", "rank-companions", "inbox", "inbox-read", "session-inbox-read",
                 "absences", "restore-step", "list-self-erasure", "erased-places",
                 "attachment", "player-attachment", "export-attachment",

@@ -59,6 +59,7 @@ def players() -> Iterator[Step]:
                 save={"publishable": "json.key"}, loose=True)  # fmt: skip
     yield from guest()
     yield from adopted_set()
+    yield from runs()
     for method, rest in (("PUT", "/alps"), ("GET", ""), ("POST", "/alps/clear"), ("DELETE", "/alps")):
         yield http(f"{method} {GHOSTS}/levels{rest}", key=key, loose=True)
     for action in ("clear", "undo-clear"):
@@ -120,6 +121,17 @@ def friends() -> Iterator[Step]:
     for request in (f"PUT {circle}/members/kai", f"DELETE {circle}/members/max", f"POST {circle}/code", f"GET {circle}",
                     f"GET {ida}/circles", "DELETE /v1/circles/0000000000000000"):  # fmt: skip
         yield http(request, key="indie-key", loose=True)
+
+
+def runs() -> Iterator[Step]:
+    key, path = "indie-key", "/v1/leaderboards/proofs/runs"
+    yield http("POST /v1/leaderboards", "a leaderboard with runs", key, json={"id": "proofs", "runs": {"verify": {"by": "moderator"}}})
+    yield http(f"POST {path}", key=key, json={"user": "ann"}, save={"run": "json.id", "run-ticket": "json.ticket"}, loose=True)
+    held = score("proofs", "ann", 1, run="{{run-ticket}}", attachment="Z2hvc3Q=")
+    yield http("POST /v1/scores/update", "a score that awaits a verdict", key, json=held, loose=True)
+    for rest in ("", "/{{run}}", "/{{run}}/attachment"):
+        yield http(f"GET {path}{rest}", key=key, loose=True)
+    yield http(f"POST {path}/{{{{run}}}}/verdict", key=key, json={"verdict": "accept"}, loose=True)
 
 
 def adopted_set() -> Iterator[Step]:

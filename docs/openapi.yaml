@@ -1688,6 +1688,63 @@ paths:
       responses:
         "200": {description: "The score and the entries that changed.", content: {application/json: {schema: {$ref: "#/components/schemas/StrikeOutcome"}}}}
         default: {$ref: "#/components/responses/Problem"}
+  /v1/leaderboards/{id}/runs:
+    parameters:
+      - $ref: "#/components/parameters/id"
+    post:
+      operationId: startRun
+      summary: Start a run, and get its ticket and seed. Safe to retry.
+      description: Requires the same scope as a score. Submit the ticket as the score's `run`.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/NewRun"}}}}
+      responses:
+        "200": {description: "The ticket.", content: {application/json: {schema: {$ref: "#/components/schemas/RunTicket"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+    get:
+      operationId: listRuns
+      summary: List the runs that await a verdict, or a user's runs, oldest first.
+      description: Requires the `admin` scope, except that a player's token reads its own runs.
+      parameters:
+        - $ref: "#/components/parameters/query_state-runs"
+        - {$ref: "#/components/parameters/query_user", description: "Returns only this user. Defaults to the token's player."}
+        - $ref: "#/components/parameters/query_limit-runs"
+        - $ref: "#/components/parameters/query_cursor"
+      responses:
+        "200": {description: "A page of runs.", content: {application/json: {schema: {$ref: "#/components/schemas/RunPage"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/leaderboards/{id}/runs/{run}:
+    parameters:
+      - $ref: "#/components/parameters/id"
+      - $ref: "#/components/parameters/run"
+    get:
+      operationId: getRun
+      summary: Get a run and its state.
+      description: Requires the `admin` scope, except that a player's token reads its own runs.
+      responses:
+        "200": {description: "The run.", content: {application/json: {schema: {$ref: "#/components/schemas/Run"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/leaderboards/{id}/runs/{run}/attachment:
+    parameters:
+      - $ref: "#/components/parameters/id"
+      - $ref: "#/components/parameters/run"
+    get:
+      operationId: getRunAttachment
+      summary: Download the attachment of a run.
+      description: Requires the `admin` scope, except that a player's token reads its own runs.
+      responses:
+        "200": {description: "The bytes as they were submitted.", content: {application/octet-stream: {schema: {type: string}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/leaderboards/{id}/runs/{run}/verdict:
+    parameters:
+      - $ref: "#/components/parameters/id"
+      - $ref: "#/components/parameters/run"
+    post:
+      operationId: decideRun
+      summary: Accept or reject a run, or pass it to a moderator. Safe to retry.
+      description: Requires the `admin` scope. Fails with `run_decided` if the run has expired or has a different final verdict.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/RunVerdict"}}}}
+      responses:
+        "200": {description: "The run. Check its `state`: after `accept`, it is `rejected` or `expired` if the leaderboard no longer allows the score.", content: {application/json: {schema: {$ref: "#/components/schemas/Run"}}}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/leaderboards/{id}/levels:
     parameters:
       - $ref: "#/components/parameters/id"
@@ -1844,6 +1901,7 @@ components:
   parameters:
     id: {name: id, in: path, required: true, description: "A leaderboard ID, or the key of a sorted set, which can be any string.", schema: {type: string, minLength: 1, maxLength: 512}}
     replay: {name: replay, in: path, required: true, schema: {type: string}}
+    run: {name: run, in: path, required: true, description: "The run's ID.", schema: {type: string}}
     other: {name: other, in: path, required: true, description: "The other player.", schema: {$ref: "#/components/schemas/User"}}
     circle: {name: circle, in: path, required: true, description: "The circle's ID.", schema: {type: string}}
     user: {name: user, in: path, required: true, schema: {$ref: "#/components/schemas/User"}}
@@ -1878,6 +1936,8 @@ components:
     query_stale_if_error_ms: {name: stale_if_error_ms, in: query, description: "The maximum staleness, in milliseconds, to accept if a fresh response is unavailable.", schema: {type: integer, minimum: 1, maximum: 86400000}}
     query_format: {name: format, in: query, description: Newline-delimited JSON or CSV., schema: {enum: [ndjson, csv], default: ndjson}}
     query_state: {name: state, in: query, description: Filters reviews by state., schema: {enum: [open, kept, hidden]}}
+    query_state-runs: {name: state, in: query, description: "Filters runs by state. Defaults to `pending` and `review`, or with a user to all states.", schema: {enum: [unverified, pending, review, accepted, rejected, expired]}}
+    query_limit-runs: {name: limit, in: query, description: The page size., schema: {type: integer, minimum: 1, maximum: 100, default: 100}}
     query_at: {name: at, in: query, description: Returns the ranking from the latest snapshot before this time., schema: {type: string, format: date-time}}
     query_since: {name: since, in: query, description: "For events, the earliest time to include. For rankings, adds each entry's rank change since the latest snapshot before this time.", schema: {type: string, format: date-time}}
     query_deleted_at: {name: deleted_at, in: query, description: "The time of the deletion, as listed.", schema: {type: string, format: date-time}}
@@ -2101,7 +2161,7 @@ components:
         started_at: {type: string, format: date-time}
         kept_until: {type: string, format: date-time}
         rules: {$ref: "#/components/schemas/Definition", description: "The definition of the inactive ranking, which players don't see."}
-        also_changes: {type: array, items: {enum: [title, format, unit, dimensions, max_attachment_bytes, rewards, hold_claims, tournament, groups, standings, expire]}, description: What the next adopt or undo changes besides rankings.}
+        also_changes: {type: array, items: {enum: [title, format, unit, dimensions, max_attachment_bytes, rewards, hold_claims, tournament, groups, standings, runs, expire]}, description: What the next adopt or undo changes besides rankings.}
         rule_warnings: {type: array, items: {type: string}, description: The review rules that the next adopt or undo would invert or disable.}
         comparison: {$ref: "#/components/schemas/Comparison", description: "Available once the replay is ready. It compares the first window's current season, or else all-time."}
     RankChanges:
@@ -2178,6 +2238,7 @@ components:
         attachment: {type: [string, "null"], description: "Up to 1 MiB, such as a ghost, in standard Base64. Not allowed in batches, atomic submissions or uploads."}
         dimensions: {type: [object, "null"], maxProperties: 4, additionalProperties: {type: [string, "null"], minLength: 1, maxLength: 64}}
         build: {type: [string, "null"], minLength: 1, maxLength: 64, description: The game version. A leaderboard can reject specific builds.}
+        run: {type: [string, "null"], description: "The `ticket` of the run that led to this score. It counts once."}
         operator: {enum: [set, best, sum, min, max, null], description: Overrides the columns' operators for this score. Also requires the `admin` scope.}
         if: {$ref: "#/components/schemas/Condition"}
     Condition:
@@ -2207,6 +2268,8 @@ components:
           properties:
             leaderboard: {type: string}
             accepted: {type: boolean, description: Whether the entry changed.}
+            pending: {type: boolean, description: "Present and true if the score awaits a verdict. `rank` is then the all-time rank that it would get."}
+            run: {type: string, description: The ID of the pending run.}
             previous_score: {type: [number, string, "null"]}
             previous_score_string: {type: string}
             previous_scores: {type: [array, "null"], items: {type: number}}
@@ -2249,6 +2312,8 @@ components:
       required: [accepted]
       properties:
         accepted: {type: boolean, description: Whether the entry changed.}
+        pending: {type: boolean, description: Present and true if the score awaits a verdict.}
+        run: {type: string, description: The ID of the pending run.}
         windows: {type: array, items: {$ref: "#/components/schemas/WindowOutcome"}}
         levels:
           type: array
@@ -2759,6 +2824,7 @@ components:
         dimension: {type: string}
         value: {type: string}
         replay: {type: boolean, description: Whether the ranking belongs to a replay.}
+        run: {type: string, description: "The ID of its run, if it belongs to a run instead of an entry."}
         deleted: {type: boolean, description: Whether the leaderboard is deleted.}
         data: {type: [string, "null"], description: In Base64. Null if the attachment was removed during the export.}
     EntryChange:
@@ -2968,6 +3034,7 @@ components:
         strikes: {type: array, items: {$ref: "#/components/schemas/RecordedScore"}}
         excluded_until: {type: [string, "null"], format: date-time, description: The time up to which a replay removed the user's scores.}
         claims: {type: array, items: {$ref: "#/components/schemas/ExportedClaim"}}
+        runs: {type: array, items: {$ref: "#/components/schemas/Run"}, description: Present if the user has any.}
         league_moves: {type: array, items: {$ref: "#/components/schemas/ExportedMove"}, description: The user's promotions and demotions.}
     ExportedMove:
       type: object
@@ -3138,6 +3205,7 @@ components:
         rejected: {type: integer}
         skipped: {type: integer, description: The number of lines already covered by an earlier part of the upload.}
         levels_accepted: {type: integer, description: "The number of accepted or unchanged lines that changed an all-time entry on a level. Omitted if 0."}
+        pending: {type: integer, description: "The number of lines that await a verdict, and are neither accepted nor unchanged. Omitted if 0."}
         late: {type: integer, description: The number of accepted or unchanged lines whose season was closed. Omitted if 0.}
         names_failed: {type: integer, description: "The number of names from `metadata.name` that may not have been stored, although their scores count. Omitted if 0."}
         position: {$ref: "#/components/schemas/Position"}
@@ -3213,8 +3281,77 @@ components:
         rewards: {type: [array, "null"], maxItems: 64, items: {$ref: "#/components/schemas/Reward"}, description: Each player receives the first reward that they qualify for.}
         groups: {type: [array, "null"], maxItems: 4, items: {$ref: "#/components/schemas/GroupRule"}, description: At most one rule per dimension.}
         standings: {$ref: "#/components/schemas/StandingsRule"}
+        runs: {$ref: "#/components/schemas/RunRule"}
         hold_claims: {enum: [reviews, confirmation, null], description: "Holds a closed season's claims until its open reviews are decided, or until a moderator confirms the result."}
         max_attachment_bytes: {type: [integer, "null"], minimum: 0, maximum: 1048576, description: "The largest attachment that a score may have. 0 allows none, and null 1 MiB."}
+    RunRule:
+      type: [object, "null"]
+      description: Enables run tickets and verification.
+      additionalProperties: false
+      properties:
+        required: {type: boolean, default: false, description: Whether a player's score needs a ticket.}
+        seed: {enum: [fresh, season], default: fresh, description: "A new seed for each run, or the same for everybody in a season."}
+        window: {type: [string, "null"], description: The window of a `season` seed. Defaults to the first.}
+        ticket_seconds: {type: integer, minimum: 10, maximum: 604800, default: 3600, description: How long a ticket is valid.}
+        verify: {$ref: "#/components/schemas/RunVerification"}
+    RunVerification:
+      type: [object, "null"]
+      description: Holds a player's score for a verdict if it would enter the top or win a prize.
+      additionalProperties: false
+      properties:
+        by: {enum: [server, moderator], default: server}
+        top: {oneOf: [{type: integer, minimum: 1, maximum: 1000}, {enum: [all]}], default: 100, description: The number of ranks that need a verdict.}
+        wait_seconds: {type: integer, minimum: 60, maximum: 2592000, default: 259200, description: How long a run waits before it expires.}
+    NewRun:
+      type: object
+      additionalProperties: false
+      required: [user]
+      properties:
+        user: {$ref: "#/components/schemas/User"}
+        dimensions: {type: [object, "null"], maxProperties: 4, additionalProperties: {type: [string, "null"], minLength: 1, maxLength: 64}, description: "The level, as in the score."}
+    RunTicket:
+      type: object
+      required: [id, ticket, seed, expires_at]
+      properties:
+        id: {type: string, description: The ID that the run will have.}
+        ticket: {type: string}
+        seed: {type: string, pattern: "^[0-9a-f]{32}$"}
+        expires_at: {type: string, format: date-time}
+    Run:
+      allOf:
+        - $ref: "#/components/schemas/ScoreMembers"
+        - type: object
+          required: [id, leaderboard, user, state, ranked, at]
+          properties:
+            id: {type: string}
+            leaderboard: {type: string}
+            user: {$ref: "#/components/schemas/User"}
+            state: {enum: [unverified, pending, review, accepted, rejected, expired], description: "`pending` waits for your server, and `review` for a moderator. `unverified` ranks too low to need a verdict."}
+            ranked: {type: boolean, description: Whether the score was entered before its verdict.}
+            display: {type: string, description: "The formatted score, as in an entry."}
+            seed: {type: string, description: Omitted if the score had no ticket.}
+            started_at: {type: string, format: date-time, description: When the ticket was issued.}
+            at: {type: string, format: date-time, description: When the score was achieved.}
+            dimensions: {type: object, additionalProperties: {type: string}}
+            metadata: {type: object}
+            build: {type: string}
+            attachment_bytes: {type: integer}
+            expires_at: {type: string, format: date-time, description: The deadline for a verdict.}
+            reason: {type: string}
+            decided_at: {type: string, format: date-time}
+    RunPage:
+      type: object
+      required: [runs, next]
+      properties:
+        runs: {type: array, items: {$ref: "#/components/schemas/Run"}}
+        next: {type: [string, "null"]}
+    RunVerdict:
+      type: object
+      additionalProperties: false
+      required: [verdict]
+      properties:
+        verdict: {enum: [accept, reject, review]}
+        reason: {type: [string, "null"], maxLength: 500, description: "Up to 500 bytes, which the player can read."}
     Builds:
       type: [object, "null"]
       description: Controls which game builds can submit scores.
@@ -3349,6 +3486,7 @@ components:
             resume_from_line: {type: integer}
             accepted: {type: integer}
             levels_accepted: {type: integer}
+            pending: {type: integer}
             unchanged: {type: integer}
             rejected: {type: integer}
             skipped: {type: integer}

@@ -117,7 +117,6 @@ extension Shard {
         savepoint?.willChange(operation.user, in: leaderboard)
         strikes.noteRemovalInStrikes(of: operation.user, from: leaderboard, includingSealed: false)
         inboxes.dropNotes(of: operation.user, from: leaderboard)
-        leaderboard.dropRankedRuns(of: operation.user)
         let wasThere = leaderboard.remove(operation.user, at: time)
         if wasThere, leaderboard.isPlainSet { leaderboard.account?.counters.setEntriesChanged &+= 1 }
         changed(leaderboard)
@@ -133,7 +132,6 @@ extension Shard {
         strikes.noteRemovalInStrikes(
             of: operation.user, from: leaderboard, includingSealed: operation.reach != .expired)
         inboxes.dropNotes(of: operation.user, from: leaderboard)
-        leaderboard.dropRankedRuns(of: operation.user)
         let wasThere =
             operation.reach == .expired
             ? leaderboard.remove(operation.user, at: time)

@@ -178,7 +178,10 @@ extension Shard {
         if mayHaveNotes, submission.at != nil, passage.isChecked, leaderboard.isStruck(operation) {
             throw .objection(.scoreStruck)
         }
-        if leaderboard.form.hasRunRule || !submission.ticket.isEmpty {
+        // Unverified entries outlast the rule, and a rejection must fall back to this score.
+        if leaderboard.form.hasRunRule || !submission.ticket.isEmpty
+            || mayHaveNotes && operation.version > 1 && leaderboard.hasUnverifiedScores
+        {
             return try submitRun(
                 operation, ticket: bytes[submission.ticket], to: leaderboard, offlineSecondsMax: offlineSecondsMax,
                 passage, outcome: &outcome, into: &record)

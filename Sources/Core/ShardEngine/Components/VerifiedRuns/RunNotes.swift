@@ -182,15 +182,6 @@ extension Leaderboard {
         return backlog
     }
 
-    /// Part of applying a player's removal from the open rankings: runs whose entries are gone need no verdict.
-    func dropRankedRuns(of name: UnsafeRawBufferPointer) {
-        guard hasRunNotes else { return }
-        for (_, id) in numberedRuns(in: [.unverified, .pending, .review], of: Array(name))
-        where storedRun(id)?.run.isRanked == true {
-            setRun(id, nil)
-        }
-    }
-
     private func firstTime(in index: [UInt8]) -> Timestamp? {
         guard hasRunNotes, let key = members.notes.firstKey(from: index), key.starts(with: index) else { return nil }
         return Timestamp(milliseconds: key.dropFirst().prefix(8).reduce(0) { $0 << 8 | Int64($1) })
@@ -212,5 +203,6 @@ extension Leaderboard {
             notes[RunNote.tally] = tally.encoded
         }
         if new?.run.attachmentByteCount ?? 0 == 0 { members.setEvidenceLink(nil, of: id) }
+        if old?.run.state.isWaiting == true, new?.run.state.isWaiting != true { recheckRuns() }
     }
 }

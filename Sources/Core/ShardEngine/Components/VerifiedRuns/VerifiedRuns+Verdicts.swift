@@ -16,7 +16,7 @@ extension VerifiedRuns {
     ///
     /// Precondition: the pieces returned by `missing(toDecide:in:)` are loaded.
     package func decide(
-        _ id: RunID, _ verdict: Verdict, attachment: [UInt8]? = nil, onlyIfPending: Bool = false,
+        _ id: RunID, _ verdict: Verdict, attachment: [UInt8]? = nil,
         in key: LeaderboardKey, into record: inout RecordBuilder
     ) throws(Refusal) -> Run? {
         let whole = try shard.resident(key, at: record.time)
@@ -25,9 +25,9 @@ extension VerifiedRuns {
             throw .limitReached(what: "bytes in a reason", limit: Verdict.reasonByteCountMax)
         }
         let (run, state) = (stored.run, verdict.kind.state)
-        if run.state == state, state.isFinal || onlyIfPending { return whole.shownRun(id) }
+        if run.state == state, state.isFinal { return whole.shownRun(id) }
         let isOverdue = !run.isRanked && run.expiresAt ?? .never <= whole.time(at: record.time)
-        if run.state.isFinal || isOverdue || onlyIfPending && run.state != .pending { throw .objection(.runDecided) }
+        if run.state.isFinal || isOverdue { throw .objection(.runDecided) }
         try record.reserve(record.room.scoreByteCountMax)
         switch verdict.kind {
         case .review:

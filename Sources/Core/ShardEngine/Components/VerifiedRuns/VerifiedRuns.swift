@@ -67,7 +67,6 @@ package struct VerifiedRuns {
     func deleteAll(of user: [UInt8], in whole: Leaderboard, _ record: inout RecordBuilder) -> Bool {
         guard whole.hasRuns(of: user) else { return false }
         shard.carryOut(DropRunsOperation(leaderboard: whole.number, user: user), into: &record)
-        whole.recheckRuns()
         return true
     }
 
@@ -92,7 +91,6 @@ package struct VerifiedRuns {
         (stored.run.expiresAt, stored.run.attachmentByteCount) = (nil, 0)
         save(stored, in: whole, &record)
         shard.removeNotes(AttachmentNote.upload(stored.run.id.value, of: stored.run.user), of: whole, &record)
-        whole.recheckRuns()
     }
 
     /// Ends the waits that are over and deletes old runs, until the step is large enough. Returns how many there were.
@@ -137,8 +135,8 @@ extension VerifiedRuns: ShardComponent {
     }
     static let payer = Payer.player
 
-    func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) throws(Refusal) {
-        try handleResults(event, into: &record)
+    func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) {
+        handleResults(event, into: &record)
         switch event {
         case .erasure(let erasure), .selfErasure(let erasure):
             let (user, whole) = (erasure.user, erasure.leaderboard)

@@ -39,6 +39,7 @@ extension Leaderboard {
         members.setMark(new, of: member)
         guard (old == 0) != (new == 0) else { return true }
         allTime.setHidden(new != 0, member)
+        recheckRuns()
         for slot in slots(withEntryOf: member, includingClosed: true) { slot.board?.setHidden(new != 0, member) }
         return true
     }

@@ -37,8 +37,10 @@ extension Leaderboard {
         guard let index = index(ofSeasonAt: season.start, window: window.name) else {
             return !window.isFinal(season, at: now)
         }
-        return now < seasons[index].closesAt && !isBackfill(seasons[index])
+        return now < seasons[index].closesAt && !isClosedToPlayers(seasons[index])
     }
+
+    private func isClosedToPlayers(_ slot: SeasonSlot) -> Bool { isBackfill(slot) || overtime(of: slot) != nil }
 
     /// Whether every window has an opened, live season at an instant.
     private func areSeasonsLive(at instant: Timestamp, now: Timestamp) -> Bool {
@@ -46,7 +48,7 @@ extension Leaderboard {
             return false
         }
         if open.checkedNotes == members.notes.content { return true }
-        if open.contains(where: { isBackfill(seasonSlots.cells[$0]) }) { return false }
+        if open.contains(where: { isClosedToPlayers(seasonSlots.cells[$0]) }) { return false }
         members.openSeasons?.checkedNotes = members.notes.content
         return true
     }

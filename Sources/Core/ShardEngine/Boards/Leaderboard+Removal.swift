@@ -46,6 +46,7 @@ extension Leaderboard {
 
     private func removeFromOpenBoards(_ member: UInt32) -> Bool {
         var wasThere = allTime.remove(member)
+        recheckRuns()
         for slot in slots(withEntryOf: member) {
             if let board = slot.board, board.remove(member) { wasThere = true }
         }

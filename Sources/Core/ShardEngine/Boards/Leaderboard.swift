@@ -187,6 +187,7 @@ final class Leaderboard {
         members.size.storedBytes += StoredBytes.ofLeaderboard(key) - StoredBytes.ofLeaderboard(self.key)
         allTime.overlay = nil
         draft?.abandonFill()
+        members.runCheck = nil
         self.key = key
         self.createdAt = createdAt
         kind = KeyKind(key, form.definition)
@@ -200,6 +201,7 @@ final class Leaderboard {
         share(account?.shared(form) ?? form)
         updatedAt = time
         awakeMembers?.priceValues(by: form)
+        recheckRuns()
         forgetCachedSeasons()
         if definition.expiry != old.expiry || definition.windows != old.windows { restartExpiryScan(at: time) }
     }
@@ -305,6 +307,7 @@ final class Leaderboard {
     }
 
     func removeSeason(at index: Int) {
+        recheckRuns()
         freeBoard(at: index)
         members.removeAttachments(in: seasons[index].name)
         members.seasonIndex?.remove(index, of: seasonSlots)
@@ -328,9 +331,9 @@ final class Leaderboard {
         if kind.isInTrash { return DeletedLeaderboard(trashKey: key)?.expiresAt }
         if kind == .playerDirectory { return hasRetiredNumbers ? createdAt : nextMarkSweep }
         if !seasonsToCheck.isEmpty || levelPass != nil || isCleaningUp || isClearingLevel { return createdAt }
-        let own = min(nextClosing ?? .never, nextExpiry ?? .never).orNil
-        let real = own.map { form.definition.realTime(of: $0) }
-        return min(real ?? .never, awakeMembers?.nextSettling ?? .never, draft?.state.expiresAt ?? .never).orNil
+        let own = min(nextClosing ?? .never, nextExpiry ?? .never, nextTicketSweep ?? .never).orNil
+        let real = min(own.map { form.definition.realTime(of: $0) } ?? .never, nextRunExpiry ?? .never)
+        return min(real, awakeMembers?.nextSettling ?? .never, draft?.state.expiresAt ?? .never).orNil
     }
 
     /// The time of its clock at a real time.

@@ -44,6 +44,8 @@ final class Members {
     var nextSettling: Timestamp?
     /// Nil unless the notes have review rules or reviews.
     var reviews: ReviewIndex?
+    /// Nil unless this node has checked unverified entries.
+    var runCheck: RunCheck?
     /// Nil unless an entry has had an attachment.
     var attachments: AttachmentStore?
     /// Nil unless this node has changed the notes of a player directory.

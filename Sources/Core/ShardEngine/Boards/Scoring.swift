@@ -121,5 +121,7 @@ extension Leaderboard {
     }
 
     /// Whether a score counts under no rules at all.
-    func disregards(_ event: ReplayedEvent) -> Bool { !event.id.isEmpty && isStruck(event.id) }
+    func disregards(_ event: ReplayedEvent) -> Bool {
+        !event.id.isEmpty && isStruck(event.id) || isVoid(event.score, at: event.at, of: event.user)
+    }
 }

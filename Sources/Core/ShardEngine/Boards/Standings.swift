@@ -48,6 +48,8 @@ final class Standings {
     private let cohortDimension: Int?
     private let ranking: Ranking
     private var keptByTree: [UInt32: Kept] = [:]
+    /// Whether `place` has left out a reward, because its entry is unverified.
+    private(set) var hasWithheldPrize = false
 
     private(set) lazy var rewards = leaderboard.rewards(of: season).won(in: scope)
     private(set) lazy var ladder =
@@ -147,6 +149,10 @@ final class Standings {
                 && reaches($0.minimumScore, position)
         }
         guard let earned else { return place }
+        if leaderboard.withholdsPrize(at: slot, of: board, as: scope, in: season) {
+            hasWithheldPrize = true
+            return place
+        }
         place.reward = rewards[earned]
         if let claim = place.claim { place.isUpgradable = earned < rewards.firstIndex(of: claim.reward) ?? 0 }
         return place

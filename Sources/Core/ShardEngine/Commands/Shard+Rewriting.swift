@@ -29,6 +29,7 @@ extension Shard {
             preconditionFailure("the ranking isn't in memory, or the entry doesn't fit its definition")
         }
         changed(leaderboard)
+        if mayHaveNotes { inMemory(whole(of: leaderboard.key))?.recheckRuns() }
         RewriteOperation(
             leaderboard: leaderboard.number, season: season, user: user, entry: entry, earlierTieCount: earlierTieCount,
             content: content

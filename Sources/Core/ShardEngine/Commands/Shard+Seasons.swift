@@ -58,6 +58,7 @@ extension Shard {
         for slot in leaderboard.dueSlots(at: now, inWindows: { closingOthers || leaderboard.showsAllTime($0) }) {
             // A part names no winners, so its closing is short. By then the whole has taken the score.
             if !leaderboard.kind.isPart { try record.requireRoomForClosing() }
+            if runs.postpones(slot, of: leaderboard, into: &record) { continue }
             close(slot, of: leaderboard, &run, into: &record)
         }
     }

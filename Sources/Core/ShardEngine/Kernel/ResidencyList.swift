@@ -64,7 +64,7 @@ final class ResidencyList {
         let bytes = leaderboard.memoryBytes
         countedBytes += bytes - leaderboard.countedBytes
         leaderboard.countedBytes = bytes
-        lowerDueBound(to: leaderboard.nextDue)
+        lowerDueBound(to: leaderboard.nextDueInMemory)
     }
 
     private func lowerDueBound(to due: Timestamp?) {
@@ -100,7 +100,7 @@ extension Leaderboard {
     func join(_ account: UsageAccount) {
         self.account = account
         // The numbers were those of another shard.
-        if let members = awake?.members { members.parts = nil }
+        if let members = awake?.members { (members.parts, members.runCheck) = (nil, nil) }
         if let members = awake?.members { members.levelIndexes = [] }
         share(account.shared(form))
         enlist()

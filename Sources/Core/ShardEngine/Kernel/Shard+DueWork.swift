@@ -11,7 +11,9 @@ extension Shard {
     package var nextDeadline: Timestamp? { leaderboards.values.lazy.compactMap { self.nextDue(of: $0) }.min() }
 
     private func nextDue(of residency: Residency) -> Timestamp? {
-        guard let due = residency.nextDue else { return nil }
+        let next =
+            if case .resident(let leaderboard) = residency { leaderboard.nextDueInMemory } else { residency.nextDue }
+        guard let due = next else { return nil }
         guard !usage.pausedProjects.isEmpty, usage.pausedProjects.contains(residency.key.project) else { return due }
         return residency.kind.isInTrash ? due : nil
     }
@@ -51,6 +53,7 @@ extension Shard {
                 let expires = leaderboard.form.expires || leaderboard.form.definition.expiry.seasonsKept != nil
                 if expires, let whole = missingWhole(whole(of: leaderboard.key)) { return [whole] }
                 return results.missingForLevelPass(of: leaderboard, at: now, pinning: &pinned)
+                    + runs.missingForCheck(of: leaderboard, at: now)
             case nil: return []
             }
         }
@@ -77,7 +80,7 @@ extension Shard {
         var count = 0
         let workEnd = record.work + Self.dueWorkMax
         for number in usage.residents.dueQueue.nextStep {
-            if case .resident(let leaderboard)? = leaderboards[number], let due = leaderboard.nextDue,
+            if case .resident(let leaderboard)? = leaderboards[number], let due = leaderboard.nextDueInMemory,
                 due <= record.time, !moves.isAway(whole(of: leaderboard.key))
             {
                 count += doDueWork(in: leaderboard, into: &record)
@@ -106,16 +109,22 @@ extension Shard {
         }
         var count = atomicSubmissions.findOverdue(in: leaderboard, into: &record)
         count += results.settleResults(of: leaderboard, into: &record)
+        count += runs.expire(in: leaderboard, into: &record)
+        count += runs.check(leaderboard, into: &record)
         var run = ClosingRun()
         for slot in leaderboard.seasons where !slot.isClosed {
             guard leaderboard.closing(of: slot) <= leaderboard.time(at: record.time) else { continue }
             if !record.hasRoomForDueWork { return count }
-            close(slot, of: leaderboard, &run, into: &record)
-            count += 1
+            let logged = record.operationCount
+            let isPostponed = runs.postpones(slot, of: leaderboard, into: &record)
+            if !isPostponed { close(slot, of: leaderboard, &run, into: &record) }
+            if !isPostponed || record.operationCount > logged { count += 1 }
         }
         count += results.continueLevelPasses(of: leaderboard, into: &record)
+        count += tickets.forgetExpired(in: leaderboard, into: &record)
         count += levelClearing.doDueWork(in: leaderboard, into: &record)
-        count += removeExpired(from: leaderboard, into: &record)
-        return count + continueCleanup(of: leaderboard, into: &record)
+        let expiredCount = removeExpired(from: leaderboard, into: &record)
+        if expiredCount > 0, leaderboard.kind.isPart { inMemory(whole(of: leaderboard.key))?.recheckRuns() }
+        return count + expiredCount + continueCleanup(of: leaderboard, into: &record)
     }
 }

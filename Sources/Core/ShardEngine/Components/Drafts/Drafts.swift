@@ -282,6 +282,12 @@ extension Leaderboard {
         if let slot = seasons.first(where: { draft.rebuiltWindows.contains($0.window) && isFinalResult($0) }) {
             return "The window \(slot.window) can't be replaced, since its season \(slot.season.id) has a result."
         }
+        if hasUndecidedEntries,
+            !Scoring(new, excluding: []).hasSameEntries(as: Scoring(definition, excluding: []))
+        {
+            return
+                "The columns can't change while entries are unverified. Verify all entries, or turn verification off."
+        }
         let changed = "The definition has changed since the replay began, and both changes can't be combined."
         if let problem = new.problems().first { return "\(changed) \(problem.field): \(problem.message)" }
         if new.windows.contains(where: { $0.snapshotsKept != nil }) { return "\(changed) It has snapshots now." }

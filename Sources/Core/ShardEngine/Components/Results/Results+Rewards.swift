@@ -21,7 +21,7 @@ extension Results {
         }
         // Without cohorts, nobody wins after somebody who doesn't.
         let hasCohorts = scope == .leaderboard && slot.window == leaderboard.definition.cohortWindow
-        let mayGoOn = page.winners.last?.user == users.last || hasCohorts
+        let mayGoOn = page.winners.last?.user == users.last || hasCohorts || standings?.hasWithheldPrize == true
         if user == nil, places.upperBound < standings?.visibleCount ?? 0, mayGoOn { page.next = places.upperBound }
         return page
     }
@@ -40,7 +40,10 @@ extension Results {
             page.winners = [RewardPage.Winner(user: user, claim: claim)]
             return page
         }
-        guard var claim = selected.standings?.place(of: user)?.earnedClaim else { throw .objection(.noReward) }
+        let standings = selected.standings
+        guard var claim = standings?.place(of: user)?.earnedClaim else {
+            throw .objection(standings?.hasWithheldPrize == true ? .claimsHeld : .noReward)
+        }
         let leaderboard = try shard.defined(key, at: record.time)
         if leaderboard.holdsClaim(of: user, in: slot) { throw .objection(.claimsHeld) }
         (claim.claimedAt, claim.requestKey) = (selected.now, requestKey)

@@ -159,7 +159,10 @@ extension Leaderboard {
 
     /// When an open season is due to close.
     func closing(of slot: SeasonSlot) -> Timestamp {
-        min(slot.closesAt, earlyClosing(of: slot.season, window: slot.window) ?? .never)
+        guard let early = earlyClosing(of: slot.season, window: slot.window), overtime(of: slot) == nil else {
+            return slot.closesAt
+        }
+        return min(slot.closesAt, early)
     }
 
     fileprivate func claimHold(of window: String) -> ClaimHold? {

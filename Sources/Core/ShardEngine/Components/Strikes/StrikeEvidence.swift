@@ -27,6 +27,8 @@ struct StrikeEvidence {
     private var gaps: [Int] = []
     /// The clears of all levels.
     private var clears: [StoredLevel.Clear] = []
+    /// The ids of runs that were rejected, or replaced without a verdict.
+    private var voided: Set<String> = []
 
     init(
         _ command: StrikeCommand, _ target: RecordedScore, later: [RecordedScore], in whole: Leaderboard,
@@ -48,6 +50,15 @@ struct StrikeEvidence {
                 && scores[$0].previous != scores[$0 - 1].result
         }
         if whole.hasManagedLevels { accountForClears(in: whole) }
+        if whole.hasVoidScores { accountForVoidScores(in: whole) }
+    }
+
+    /// A rejection changes the all-time entry without an event, which explains the next gap.
+    private mutating func accountForVoidScores(in whole: Leaderboard) {
+        let void = scores.filter { whole.isVoid($0.score, at: $0.at, of: user) }
+        voided = Set(void.map(\.id))
+        let values = Set<Score?>(void.map { $0.score })
+        gaps = gaps.filter { !values.contains(scores[$0 - 1].result) }
     }
 
     /// Clearing a level changes the all-time entry without an event, which explains the next gap.
@@ -69,13 +80,19 @@ struct StrikeEvidence {
         throws(ScoreError) -> StoredEntry?
     {
         let scoring = ranking.leaderboard.scoring(of: ranking.slot)
-        guard let target = scoring.counted(target), target.receivedAt > cutoff else { return current }
+        guard let target = scoring.counted(target), target.receivedAt > cutoff, !voided.contains(target.id) else {
+            return current
+        }
         let definition = scoring.definition
-        let fallback = Fallback(definition: definition, current: current, target: target, struck: struck)
+        let fallback = Fallback(definition: definition, current: current, target: target, struck: struck.union(voided))
         if ranking.isPresumed, try !isCopyOfAllTime(in: ranking, fallback) { return current }
         let outcome = try outcome(in: ranking, fallback)
         if let warning = outcome.warning { warnings.insert(warning) }
         var entry = outcome.entry
+        if let new = entry, new.score != current?.score, hasLostItsRun(new, in: ranking.whole) {
+            entry = struck.contains(target.id) ? current : nil
+            warnings.insert(.missingScores)
+        }
         entry?.values = current?.values ?? formerValues(in: ranking)
         if ranking.isSnapshot { entry?.metadata = [] }
 
@@ -93,6 +110,14 @@ struct StrikeEvidence {
             warnings.insert(.unrecordedScores)
         }
         return entry
+    }
+
+    /// Whether an entry that was inferred from an incomplete history would pass off a rejected or unverified score as trusted.
+    private func hasLostItsRun(_ entry: StoredEntry, in whole: Leaderboard) -> Bool {
+        if whole.isVoid(entry.score, at: entry.at, of: user) { return true }
+        return [Note.rejectedScores, Note.unverifiedScores].contains {
+            whole.members.notes.contains(prefix: Note.key($0, user, entry.score))
+        } && !scores.contains { $0.score == entry.score && $0.at == entry.at }
     }
 
     private func outcome(in ranking: AffectedRanking, _ fallback: Fallback) throws(ScoreError) -> Fallback.Outcome {

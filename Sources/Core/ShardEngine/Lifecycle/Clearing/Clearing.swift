@@ -174,7 +174,7 @@ extension Leaderboard {
     fileprivate var hasPlayers: Bool {
         let seats = Array(Note.seat(of: []).bytes.prefix(1))
         if allTime.count > 0 || !seasons.isEmpty || hasStrikes || members.notes.hasReviews { return true }
-        if members.notes.contains(prefix: seats) { return true }
+        if members.notes.contains(prefix: seats) || runTally.waitingCount > 0 { return true }
         // A player can join a group without a score.
         return definition.dimensions.indices.contains { dimension in
             (0..<UInt32(members.table.slotCapacity)).contains {

@@ -171,7 +171,7 @@ package struct PartialRestore {
 
     private func notePage(of leaderboard: Leaderboard, from first: [UInt8]) -> [ValueField] {
         var (page, byteCount) = ([ValueField](), 0)
-        for prefix in [Note.strikeResults, Note.seasons] {
+        for prefix in [Note.strikeResults, Note.seasons] + VerifiedRuns.verdictPrefixes {
             let start = first.lexicographicallyPrecedes(prefix) ? prefix : first
             leaderboard.members.notes.forEach(from: start) { key, value in
                 guard key.starts(with: prefix), byteCount < Self.notePageByteCount else { return false }

@@ -1,0 +1,184 @@
+import Leaderboards
+import ShardModel
+
+/// A score that was entered without a verdict.
+///
+/// That happens only where the best score is the entry. So an entry is unverified if it has the score and time of such a
+/// note, even after a snapshot, a strike or a replay has copied it to another ranking.
+struct UnverifiedScore: FieldCoded {
+    var run: RunID
+    var user: [UInt8]
+    var score: Score
+    var at: Timestamp
+    var levels: [FeedEvent.Dimension]
+    /// Those that it counted in.
+    var seasons: [SeasonName]
+
+    var key: [UInt8] { Note.key(Note.unverifiedScores, user, score, at: at) + run.encoded }
+
+    func matches(_ entry: StoredEntry?) -> Bool { entry?.score == score && entry?.at == at }
+
+    static let layout = Layout(
+        Self.init, .value(\.run), .bytes(\.user), .value(\.score), .time(\.at), .value(\.levels), .value(\.seasons))
+}
+
+/// A season that stays open after its grace period, for the sake of its runs.
+struct Overtime: FieldCoded {
+    var season: SeasonName
+    /// By the leaderboard's clock.
+    var until: Timestamp
+
+    var key: [UInt8] { Note.overtimes + season.encoded }
+
+    static let layout = Layout(Self.init, .value(\.season), .time(\.until))
+}
+
+/// Progress of the search for unverified entries that have moved up. Not stored: it starts again after each load.
+final class RunCheck {
+    /// Work in steps, which rests afterwards in proportion to its length.
+    struct Pass {
+        var isWanted = true
+        /// 0 between passes.
+        var stepCount = 0
+        private var restsUntil = Timestamp(milliseconds: 0)
+
+        var due: Timestamp { isWanted || stepCount > 0 ? restsUntil : .never }
+
+        /// Returns whether the step is the first.
+        mutating func beginStep() -> Bool {
+            if stepCount == 0 { isWanted = false }
+            stepCount += 1
+            return stepCount == 1
+        }
+
+        mutating func finish(at now: Timestamp, restingPerStep rest: Duration) {
+            (restsUntil, stepCount) = (now.advanced(by: rest * (stepCount - 1)), 0)
+        }
+    }
+
+    var search = Pass()
+    /// The leaderboard and its parts that are left to search, the next one last.
+    var owners: [UInt32] = []
+    /// What is left of the next owner. Nil before it is begun.
+    var rankings: [SeasonName?]?
+    var offset = 0
+    /// The seasons in overtime that have had no waiting run since the search began.
+    var finished: [SeasonName] = []
+    /// Those of them that had closed by then. The search closes their levels.
+    var closed: [SeasonName] = []
+    var sweep = Pass()
+    var nextToSweep = Note.unverifiedScores
+    /// Runs whose prizes were withheld.
+    var winners: [RunID] = []
+}
+
+extension Note {
+    static let unverifiedScores: [UInt8] = [0xE6]
+    static let trustedEntries: [UInt8] = [0xE7]
+    /// Hashes of a player's latest unverified scores whose evidence was freed.
+    static let supersededScores: [UInt8] = [0xE8]
+    static let overtimes: [UInt8] = [0xE9]
+    /// The IDs of runs that were rejected after they had been entered.
+    static let rejectedScores: [UInt8] = [0xEA]
+
+    static func key(_ letter: [UInt8], _ user: [UInt8], _ score: Score? = nil, at time: Timestamp? = nil) -> [UInt8] {
+        var writer = ByteWriter()
+        writer.writeRun(user)
+        score?.write(to: &writer)
+        if let time { writer.write(time.milliseconds) }
+        return letter + writer.bytes
+    }
+}
+
+extension Leaderboard {
+    var hasUnverifiedScores: Bool { hasNotes && members.notes.contains(prefix: Note.unverifiedScores) }
+    /// Whether an entry may still get a verdict.
+    var hasUndecidedEntries: Bool { hasUnverifiedScores && (verifiesRuns || runTally.waitingCount > 0) }
+    var verifiesRuns: Bool { form.definition.contest.runs?.verification != nil }
+
+    /// - Parameter entry: nil for all of the player's
+    func unverifiedScores(of user: [UInt8], matching entry: StoredEntry? = nil, on level: FeedEvent.Dimension? = nil)
+        -> [UnverifiedScore]
+    {
+        members.notes.values(withPrefix: Note.key(Note.unverifiedScores, user, entry?.score, at: entry?.at))
+            .map { Note.value(validated: $0) as UnverifiedScore }.filter { level.map($0.levels.contains) ?? true }
+    }
+
+    /// Whether strikes and replays must skip a score of the history, because it was rejected or can't be verified any more.
+    func isVoid(_ score: Score, at time: Timestamp, of user: [UInt8]) -> Bool {
+        guard hasVoidScores, let score = try? typed(score) else { return false }
+        let key = Note.key(Note.unverifiedScores, user, score, at: time)
+        if members.notes.contains(prefix: key) { return false }
+        var isVoid = verifiesRuns && supersededScores(of: user).contains(IDHash(of: key))
+        let prefix = Note.key(Note.rejectedScores, user)
+        members.notes.forEachNote(withPrefix: prefix) { key, _ in
+            var reader = ByteReader(UnsafeRawBufferPointer(rebasing: key.dropFirst(prefix.count)))
+            guard let rejected = try? Score(from: &reader), (try? reader.readTime()) == time else { return }
+            // A replay may have changed the decimals since.
+            if (try? typed(rejected)) == score { isVoid = true }
+        }
+        return isVoid
+    }
+
+    var hasVoidScores: Bool {
+        hasNotes
+            && (members.notes.contains(prefix: Note.rejectedScores)
+                || members.notes.contains(prefix: Note.supersededScores))
+    }
+
+    func supersededScores(of user: [UInt8]) -> [IDHash] {
+        members.notes.decoded(Note.key(Note.supersededScores, user)) ?? []
+    }
+
+    /// Whether a place in a closed season lacks a verdict. If so, due work asks for one.
+    func withholdsPrize(at slot: UInt32, of board: Board, as scope: RewardScope, in season: SeasonSlot) -> Bool {
+        guard season.isClosed, hasUnverifiedScores else { return false }
+        let user = board.members.name(of: board.member(of: slot))
+        var scores = unverifiedScores(of: user, matching: scope == .standings ? nil : board.storedEntry(at: slot))
+        if case .level(let name, let value) = scope {
+            scores.removeAll { !$0.levels.contains(FeedEvent.Dimension(name: name, value: value)) }
+        } else if scope == .standings {
+            let isSnapshot = showsAllTime(season.window)
+            scores.removeAll {
+                $0.levels.isEmpty || (isSnapshot ? $0.at >= season.closesAt : !season.season.contains($0.at))
+            }
+        }
+        guard verifiesRuns else { return scores.contains { storedRun($0.run)?.run.state.isWaiting == true } }
+        for score in scores where runCheck.winners.count < 256 && storedRun(score.run)?.run.state == .unverified {
+            if !runCheck.winners.contains(score.run) { runCheck.winners.append(score.run) }
+            enlist()
+        }
+        return !scores.isEmpty
+    }
+
+    func overtime(of slot: SeasonSlot) -> Overtime? {
+        guard hasNotes, members.notes.contains(prefix: Note.overtimes) else { return nil }
+        return members.notes.decoded(Note.overtimes + slot.name.encoded)
+    }
+
+    var runCheck: RunCheck {
+        if let check = members.runCheck { return check }
+        let check = RunCheck()
+        members.runCheck = check
+        return check
+    }
+
+    /// Call this when entries may have moved up or gone, or a run has stopped waiting.
+    func recheckRuns() {
+        guard !isPlainSet, !isResting, let check = members.runCheck else { return }
+        (check.search.isWanted, check.sweep.isWanted) = (true, true)
+        enlist()
+    }
+
+    /// The real time of the next step of `runCheck`.
+    var nextRunCheck: Timestamp? {
+        guard hasNotes, kind == .leaderboard, let letter = members.notes.firstKey(from: Note.unverifiedScores)?.first,
+            letter <= Note.overtimes[0]
+        else { return nil }
+        guard let check = members.runCheck, check.winners.isEmpty else { return createdAt }
+        return min(check.search.due, check.sweep.due).orNil
+    }
+
+    /// Checkpoints store only `nextDue`, since loading a leaderboard for a check would make another one due.
+    var nextDueInMemory: Timestamp? { min(nextDue ?? .never, nextRunCheck ?? .never).orNil }
+}

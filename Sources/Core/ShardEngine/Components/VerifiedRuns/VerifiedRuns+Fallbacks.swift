@@ -1,0 +1,297 @@
+import Leaderboards
+import ShardModel
+
+/// A player's entry in one ranking. As a note, it is their best verified or trusted score behind an unverified entry.
+struct RankedEntry: FieldCoded {
+    var level: FeedEvent.Dimension?
+    var season: SeasonName?
+    var entry: StoredEntry?
+
+    func key(of user: [UInt8]) -> [UInt8] {
+        Note.key(Note.trustedEntries, user) + IDHash(of: RankedEntry(level: level, season: season).encoded).encoded
+    }
+
+    static let layout = Layout(Self.init, .optional(\.level), .optional(\.season), .optional(\.entry))
+}
+
+// Keeps track of unverified entries, and of what replaces them after a rejection.
+extension VerifiedRuns {
+    private static let supersededCountMax = 32
+
+    /// The entries that a score may replace. Nil if neither it nor any of the player's earlier scores is unverified.
+    func entries(before operation: SubmissionOperation, in whole: Leaderboard, isUnverified: Bool) -> [RankedEntry]? {
+        guard isUnverified || whole.hasUnverifiedScores else { return nil }
+        // In both cases, a new score can move other players up.
+        if whole.rules.tie == .sharedDense || SubmissionTerms(checked: operation.terms).override != nil {
+            whole.recheckRuns()
+        }
+        guard
+            isUnverified || whole.members.notes.contains(prefix: Note.key(Note.unverifiedScores, Array(operation.user)))
+        else { return nil }
+        return entries(of: describe(operation, as: nil, in: whole), in: whole)
+    }
+
+    /// - Parameter id: nil if the score is verified or trusted
+    func noteEntry(
+        _ operation: SubmissionOperation, as id: RunID?, replacing before: [RankedEntry]?, in whole: Leaderboard,
+        into record: inout RecordBuilder
+    ) {
+        guard let before else { return }
+        let new = describe(operation, as: id, in: whole)
+        var replaced: [UnverifiedScore] = []
+        for old in before {
+            let holders = old.entry.map { whole.unverifiedScores(of: new.user, matching: $0, on: old.level) } ?? []
+            for holder in holders where !replaced.contains(where: { $0.run == holder.run }) { replaced.append(holder) }
+            if id != nil, holders.isEmpty, new.matches(entry(of: new.user, in: old, of: whole)) {
+                keep(old, of: new.user, in: whole, &record)
+            }
+        }
+        if id != nil {
+            shard.setNote(new.key, new.encoded, in: whole, &record)
+        } else if SubmissionTerms(checked: operation.terms).override == nil {
+            trust(new, metadata: Array(operation.metadata), in: whole, &record)
+        }
+        for score in replaced {
+            guard record.hasRoom(for: record.room.scoreByteCountMax) else { return whole.recheckRuns() }
+            freeIfSuperseded(score, in: whole, &record)
+        }
+    }
+
+    /// The pieces to load for a verdict on a run that was entered.
+    func missing(toReject run: Run, in whole: Leaderboard) -> [MissingPiece] {
+        guard let score = unverifiedScore(of: run, in: whole) else { return [] }
+        let parts = score.levels.compactMap { partNumber(of: $0, in: whole).flatMap(shard.missing(numbered:)) }
+        guard parts.isEmpty else { return parts }
+        if !whole.clearsOfAllLevels.isEmpty, case let all = shard.missingParts(of: whole), !all.isEmpty { return all }
+        return owners(of: score, in: whole).flatMap { owner in
+            owner.missingBoards(of: owner.slots(thatMayHave: score).filter { !$0.isDraft })
+        }
+    }
+
+    func confirm(_ run: Run, in whole: Leaderboard, into record: inout RecordBuilder) {
+        guard let score = unverifiedScore(of: run, in: whole) else { return }
+        shard.removeNotes(score.key, of: whole, &record)
+        trust(score, metadata: run.metadata, in: whole, &record)
+    }
+
+    /// Takes a rejected run out of all rankings, as a strike does.
+    func withdraw(_ run: Run, from whole: Leaderboard, into record: inout RecordBuilder) throws(Refusal) {
+        guard let score = unverifiedScore(of: run, in: whole) else { return }
+        if whole.hasLaggingLevels || whole.isClearingLevel { throw .objection(.busy) }
+        // Folding a part would drop the seasons that were loaded for this.
+        let pinned = owners(of: score, in: whole).map(\.members)
+        defer { withExtendedLifetime(pinned) {} }
+        let rewrites = rewrites(without: score, in: whole)
+        var count = record.room.scoreByteCountMax
+        for (_, change) in rewrites { count += 64 + run.user.count + change.encoded.count }
+        try record.reserve(count)
+        withdraw(score, by: rewrites, from: whole, &record)
+    }
+
+    func withdraw(
+        _ score: UnverifiedScore, by rewrites: [(Leaderboard, RankedEntry)], from whole: Leaderboard,
+        _ record: inout RecordBuilder
+    ) {
+        let user = score.user
+        let leaders = owners(of: score, in: whole).map { shard.leaders(of: $0, watching: user) }
+        for (owner, change) in rewrites {
+            shard.rewriteEntry(of: user, in: change.season, of: owner, to: change.entry, into: &record)
+        }
+        shard.removeNotes(score.key, of: whole, &record)
+        shard.setNote(Note.rejectedScores + score.key.dropFirst(), score.run.encoded, in: whole, &record)
+        shard.drafts.refreshDraft(of: user, in: whole, into: &record)
+        for former in leaders { shard.announceLeaders(since: former, into: &record) }
+        whole.recheckRuns()
+    }
+
+    func unverifiedScore(of run: Run, in whole: Leaderboard) -> UnverifiedScore? {
+        whole.members.notes.decoded(Note.key(Note.unverifiedScores, run.user, run.score, at: run.at) + run.id.encoded)
+    }
+
+    /// Deletes an unverified run that holds no entry. A ranking on disk is presumed to have one.
+    func freeIfSuperseded(_ score: UnverifiedScore, in whole: Leaderboard, _ record: inout RecordBuilder) {
+        let (user, isMember) = (score.user, whole.members.find(score.user) != nil)
+        if isMember {
+            for level in score.levels where partNumber(of: level, in: whole).flatMap(shard.missing(numbered:)) != nil {
+                return
+            }
+            for owner in owners(of: score, in: whole) {
+                if score.matches(owner.storedEntry(of: user, in: nil)) { return }
+                for slot in owner.slots(thatMayHave: score) {
+                    if slot.board == nil || score.matches(owner.storedEntry(of: user, in: slot.name)) { return }
+                }
+            }
+            // Undoing the strike brings it back.
+            if whole.strikes(of: user).contains(where: { $0.score.at == score.at }) { return }
+        }
+        if let state = whole.storedRun(score.run)?.run.state {
+            // A verdict that is under way can still make it the player's fallback.
+            guard state == .unverified || whole.storedEntry(of: user, in: nil) == nil else { return }
+            delete(score.run, in: whole, &record)
+        }
+        shard.removeNotes(score.key, of: whole, &record)
+        guard isMember else { return }
+        var hashes = Array(whole.supersededScores(of: user).suffix(Self.supersededCountMax - 1))
+        hashes.append(IDHash(of: Note.key(Note.unverifiedScores, user, score.score, at: score.at)))
+        shard.setNote(Note.key(Note.supersededScores, user), hashes.encoded, in: whole, &record)
+    }
+
+    /// Whether one of the player's unverified scores counts in a fallback's ranking.
+    func needs(_ fallback: RankedEntry, of user: [UInt8], in whole: Leaderboard) -> Bool {
+        let scores = whole.unverifiedScores(of: user, on: fallback.level)
+        guard let season = fallback.season else { return !scores.isEmpty }
+        return scores.contains { $0.seasons.contains(season) }
+    }
+
+    /// The new entries of the rankings that a score holds. An owner's all-time ranking comes after its seasons.
+    func rewrites(without score: UnverifiedScore, in whole: Leaderboard) -> [(Leaderboard, RankedEntry)] {
+        let user = score.user
+        let others = whole.unverifiedScores(of: user).filter { $0.run != score.run }
+        let (strikes, scoring) = (whole.strikes(of: user), whole.scoring)
+        let cutoff = whole.excludedUntil(user).map(whole.time)
+        func counts(_ entry: StoredEntry) -> Bool {
+            var event = ReplayedEvent(user: user, order: 0, arrivedAt: whole.form.definition.realTime(of: entry.at))
+            (event.score, event.at) = (entry.score, entry.at)
+            return !scoring.excludes(event) && cutoff.map { entry.at > $0 } ?? true
+                && !strikes.contains { $0.score.score == entry.score && $0.score.at == entry.at }
+        }
+        let lastClear = whole.clearsOfAllLevels.map(\.at).max()
+        var rewrites: [(Leaderboard, RankedEntry)] = []
+        // Levels come first, because the whole may fall back on their entries.
+        for owner in owners(of: score, in: whole).reversed() {
+            let level = owner.rankedLevel
+            func remaining(in board: Leaderboard, _ season: SeasonName?) -> StoredEntry? {
+                let planned = rewrites.first { $0.0 === board && $0.1.season == season }
+                return planned.map(\.1.entry) ?? board.storedEntry(of: user, in: season)
+            }
+            let slots: [Leaderboard.SeasonSlot?] = owner.slots(thatMayHave: score).filter { !$0.isDraft }
+            for slot in slots + [nil] where score.matches(owner.storedEntry(of: user, in: slot?.name)) {
+                let isSnapshot = slot.map { whole.showsAllTime($0.window) } ?? false
+                let source = RankedEntry(level: level, season: isSnapshot ? nil : slot?.name)
+                var candidates = fallback(in: source, of: user, whole).map { [$0] } ?? []
+                for other in others where level.map(other.levels.contains) ?? true {
+                    guard source.season.map(other.seasons.contains) ?? true, let run = whole.storedRun(other.run)?.run
+                    else { continue }
+                    candidates.append(StoredEntry(score: run.score, at: run.at, metadata: run.metadata))
+                }
+                // An older score may be from a cleared level, so only the levels' own entries vouch for one.
+                if let lastClear, slot?.isClosed != true {
+                    let own = level.map { whole.storedLevel($0.value, of: $0.name)?.clears.last?.at } ?? lastClear
+                    if let own { candidates.removeAll { $0.at <= own } }
+                    for number in level == nil ? shard.partNumbers(of: whole) : [] {
+                        let part = shard.residentLeaderboard(number)
+                        guard user.withUnsafeBytes(part.hasMember), let entry = remaining(in: part, slot?.name) else {
+                            continue
+                        }
+                        candidates.append(entry)
+                    }
+                }
+                candidates.removeAll { !counts($0) || isSnapshot && $0.at >= slot?.closesAt ?? .never }
+                // An entry in an open season needs an all-time entry.
+                for open in owner.seasons where slot == nil && !open.isClosed && !open.isDraft {
+                    if let entry = remaining(in: owner, open.name) { candidates.append(entry) }
+                }
+                var entry = best(of: candidates, in: whole)
+                entry?.values = []
+                if isSnapshot { entry?.metadata = [] }
+                rewrites.append((owner, RankedEntry(level: level, season: slot?.name, entry: entry)))
+            }
+        }
+        return rewrites
+    }
+
+    /// Makes a score the fallback where an unverified one is ahead of it.
+    private func trust(
+        _ score: UnverifiedScore, metadata: [UInt8], in whole: Leaderboard, _ record: inout RecordBuilder
+    ) {
+        let new = StoredEntry(score: score.score, at: score.at, metadata: metadata)
+        for var ranking in entries(of: score, in: whole) {
+            guard let entry = ranking.entry,
+                !whole.unverifiedScores(of: score.user, matching: entry, on: ranking.level).isEmpty
+            else { continue }
+            let old = fallback(in: ranking, of: score.user, whole)
+            ranking.entry = best(of: [old, new].compactMap(\.self), in: whole)
+            if ranking.entry != old { keep(ranking, of: score.user, in: whole, &record) }
+        }
+    }
+
+    private func keep(_ fallback: RankedEntry, of user: [UInt8], in whole: Leaderboard, _ record: inout RecordBuilder) {
+        guard let count = fallback.entry?.metadata.count else {
+            return shard.removeNotes(fallback.key(of: user), of: whole, &record)
+        }
+        var fallback = fallback
+        fallback.entry?.values = []
+        // One score can replace dozens of entries, each with metadata of its own.
+        if !record.hasRoom(for: count + record.room.closingByteCountMax) { fallback.entry?.metadata = [] }
+        shard.setNote(fallback.key(of: user), fallback.encoded, in: whole, &record)
+    }
+
+    private func fallback(in ranking: RankedEntry, of user: [UInt8], _ whole: Leaderboard) -> StoredEntry? {
+        (whole.members.notes.decoded(ranking.key(of: user)) as RankedEntry?)?.entry
+    }
+
+    private func best(of entries: [StoredEntry], in whole: Leaderboard) -> StoredEntry? {
+        var best: StoredEntry?
+        for entry in entries {
+            let state = best.map { EntryState(score: $0.score, at: $0.at) }
+            let change = try? whole.form.definition.combine(entry.score, at: entry.at, with: state)
+            if change?.isAccepted == true { best = entry }
+        }
+        return best
+    }
+
+    private func describe(_ operation: SubmissionOperation, as id: RunID?, in whole: Leaderboard) -> UnverifiedScore {
+        let slots = whole.slots(at: operation.at).filter {
+            !$0.isClosed && whole.form.windowNames.contains($0.window) && !whole.showsAllTime($0.window)
+                && operation.lateSeason(of: $0.window) == nil
+        }
+        return UnverifiedScore(
+            run: id ?? RunID(value: 0), user: Array(operation.user), score: operation.score, at: operation.at,
+            levels: whole.parts(of: operation.attributes).map { .init(name: $0.dimension, value: $0.value) },
+            seasons: slots.map(\.name))
+    }
+
+    /// The player's present entries in the rankings that a score counts in.
+    private func entries(of score: UnverifiedScore, in whole: Leaderboard) -> [RankedEntry] {
+        var entries: [RankedEntry] = []
+        for level in [nil] + score.levels.map(Optional.some) {
+            for season in [nil] + score.seasons.map(Optional.some) {
+                var ranking = RankedEntry(level: level, season: season)
+                ranking.entry = entry(of: score.user, in: ranking, of: whole)
+                entries.append(ranking)
+            }
+        }
+        return entries
+    }
+
+    private func entry(of user: [UInt8], in ranking: RankedEntry, of whole: Leaderboard) -> StoredEntry? {
+        let owner = if let level = ranking.level { loadedPart(of: level, in: whole) } else { Optional(whole) }
+        return owner?.storedEntry(of: user, in: ranking.season)
+    }
+
+    private func owners(of score: UnverifiedScore, in whole: Leaderboard) -> [Leaderboard] {
+        [whole] + score.levels.compactMap { loadedPart(of: $0, in: whole) }
+    }
+
+    private func loadedPart(of level: FeedEvent.Dimension, in whole: Leaderboard) -> Leaderboard? {
+        guard let number = partNumber(of: level, in: whole), case .resident(let part)? = shard.leaderboards[number]
+        else { return nil }
+        return part
+    }
+
+    private func partNumber(of level: FeedEvent.Dimension, in whole: Leaderboard) -> UInt32? {
+        shard.number(of: LeaderboardPart(whole: whole.key, dimension: level.name, value: level.value), in: whole)
+    }
+}
+
+extension Leaderboard {
+    /// The seasons at a score's time, including the draft's, and later snapshots.
+    fileprivate func slots(thatMayHave score: UnverifiedScore) -> [SeasonSlot] {
+        guard form.hasSnapshots else { return slots(at: score.at) }
+        // A score may be dated five minutes ahead.
+        return seasons.filter {
+            showsAllTime($0.window)
+                ? $0.isClosed && score.at < $0.closesAt.advanced(by: .seconds(300)) : $0.season.contains(score.at)
+        }
+    }
+}

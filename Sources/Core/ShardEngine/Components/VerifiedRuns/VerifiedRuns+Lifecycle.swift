@@ -1,0 +1,95 @@
+import Leaderboards
+import ShardModel
+
+extension VerifiedRuns {
+    static var resultNotes: ComponentStorage {
+        .notes([
+            "\u{E6}": UnverifiedScore.self, "\u{E7}": RankedEntry.self, "\u{E8}": [IDHash].self,
+            "\u{E9}": Overtime.self,
+            "\u{EA}": RunID.self,
+        ])
+    }
+
+    /// The notes of later copies that a partial restore needs, in order.
+    static let verdictPrefixes =
+        [Run.State.pending, .review, .accepted, .rejected].map { RunNote.list($0, of: nil) } + [Note.rejectedScores]
+
+    func handleResults(_ event: LifecycleEvent, into record: inout RecordBuilder) {
+        switch event {
+        case .erasure(let erasure), .selfErasure(let erasure):
+            for letter in [Note.unverifiedScores, Note.trustedEntries, Note.supersededScores, Note.rejectedScores] {
+                erasure.removeNotes(Note.key(letter, erasure.user))
+            }
+        case .partialRestore(let restore):
+            repeatWithdrawals(in: restore, &record)
+            repeatRejections(in: restore, &record)
+        case .creation, .redefinition, .reranking, .deletion, .undeletion, .projectErasure, .purge: break
+        }
+    }
+
+    /// Opens the seasons of a score that waits, since only an open season can wait for it.
+    func openSeasons(awaiting operation: SubmissionOperation, in whole: Leaderboard, into record: inout RecordBuilder)
+        throws(Refusal)
+    {
+        if !whole.isOrderedByTime { shard.orderByTime(whole, into: &record) }
+        let now = whole.time(at: record.time)
+        for window in whole.definition.windows where window.snapshotsKept == nil {
+            guard operation.lateSeason(of: window.name) == nil,
+                let season = try shard.seasonToOpen(of: window, at: operation.at, in: whole, now: now)
+            else { continue }
+            try shard.requireRoom(toOpen: season, of: window, in: whole, now: now)
+            shard.open(season, of: window, in: whole, into: &record)
+            shard.drafts.openInDraft(season, of: window.name, in: whole, into: &record)
+        }
+    }
+
+    /// Whether one of a run's levels was cleared while it waited.
+    func wasCleared(_ run: Run, in whole: Leaderboard) -> Bool {
+        let levels = run.attributes.filter { whole.form.definition.runDimensions.contains($0.name) }
+        return whole.storedRun(run.id)?.queuedAt.flatMap { whole.clearTime(ofRunOn: levels, receivedAt: $0) } != nil
+    }
+
+    /// Takes out the backup's unverified entries that were rejected later.
+    private func repeatWithdrawals(in restore: Reconciliation, _ record: inout RecordBuilder) {
+        let (whole, rejected) = (restore.whole, Set(restore.ownCopies.flatMap(\.commitments.strikes).map(\.id)))
+        if rejected.isEmpty { return }
+        for bytes in whole.members.notes.values(withPrefix: Note.unverifiedScores) {
+            let score: UnverifiedScore = Note.value(validated: bytes)
+            guard rejected.contains(IDHash(of: score.run.encoded)) else { continue }
+            withdraw(score, by: rewrites(without: score, in: whole), from: whole, &record)
+            if let stored = whole.storedRun(score.run) {
+                finish(stored, as: .rejected, reason: nil, in: whole, &record)
+            }
+        }
+        for copy in restore.ownCopies {
+            copy.notes?.forEachNote(withPrefix: Note.rejectedScores) { key, value in
+                if whole.members.notes[Array(key)] == nil {
+                    shard.setNote(Array(key), Array(value), in: whole, &record)
+                }
+            }
+        }
+    }
+
+    /// A run waits again only if a later copy shows that it wasn't rejected.
+    private func repeatRejections(in restore: Reconciliation, _ record: inout RecordBuilder) {
+        let whole = restore.whole
+        var expiredCount = 0
+        for (number, id) in whole.numberedRuns(in: [.pending, .review], of: nil) {
+            guard let stored = whole.storedRun(id), !stored.run.isRanked else { continue }
+            let later = [Run.State.rejected, .accepted, .pending, .review].first { state in
+                let key = RunNote.list(state, of: nil) + RunNote.sortable(Int64(number))
+                return restore.ownCopies.contains { $0.notes?[key] == id.encoded }
+            }
+            if later == .rejected {
+                finish(stored, as: .rejected, reason: nil, in: whole, &record)
+            } else if later == nil, !restore.ownCopies.isEmpty {
+                finish(stored, as: .expired, reason: "Its leaderboard was restored.", in: whole, &record)
+                expiredCount += 1
+            }
+        }
+        if expiredCount > 0 {
+            restore.warnings.append(
+                "waiting runs that have expired, because they may have been rejected: \(expiredCount)")
+        }
+    }
+}

@@ -1,0 +1,109 @@
+import Leaderboards
+import ShardModel
+import Testing
+
+@testable import ShardEngine
+
+@Suite("Results of leaderboards with verified runs")
+struct RunResultTests {
+    private let key = Examples.key
+    private let harness: ShardHarness
+
+    /// Only the first place is verified. Ann holds it with a trusted 100.
+    init() throws {
+        var definition = LeaderboardDefinition(
+            columns: [Examples.column()],
+            windows: [WindowDefinition(name: "day", schedule: .every(CalendarCycle(.day)))])
+        (definition.dimensions, definition.runDimensions) = (["track"], ["track"])
+        definition.contest.runs = RunRule()
+        definition.contest.runs?.verification = .init()
+        definition.contest.runs?.verification?.topCount = 1
+        harness = Examples.harness(definition)
+        try harness.enter("ann", 100, attributes: [("track", "alps")])
+    }
+
+    @Test("A season and its level wait for a run, even from disk, and close after its verdict")
+    func overtime() throws {
+        try play("bob", 200)
+        harness.checkpoint()
+        try harness.restart()
+        try work(afterDays: 1)
+        #expect(try boards().map { $0.seasons[0].isClosed } == [false, false])
+        try decide(.accept)
+        #expect(try boards().map { $0.seasons[0].closing.entryCount } == [2, 2])
+        #expect(try harness.replayed().stateHash() == harness.stateHash())
+    }
+
+    @Test("An entry that moves up holds its season for a limited time, and falls back to a trusted score if rejected")
+    func fallback() throws {
+        try play("bob", 40)
+        try play("bob", 50)
+        try harness.enter("bob", 30, attributes: [("track", "alps")])
+        try work()
+        #expect(try boards()[0].runIDs(in: .unverified).count == 1)
+        try hideAnn()
+        try work(afterDays: 1)
+        #expect(try boards().map { $0.seasons[0].isClosed } == [false, false])
+        try work(afterDays: 3)
+        #expect(try boards().map { $0.seasons[0].isClosed } == [true, true])
+        try decide(.reject)
+        let entries = try boards().flatMap { board in
+            [nil, board.seasons[0].name].map { board.storedEntry(of: Array("bob".utf8), in: $0)?.score }
+        }
+        #expect(entries == Array(repeating: Score([.integer(30)]), count: 4))
+        #expect(try !boards()[0].members.notes.contains(prefix: Note.trustedEntries))
+        #expect(try harness.replayed().stateHash() == harness.stateHash())
+    }
+
+    @Test("The search covers many levels in several steps")
+    func manyLevels() throws {
+        for level in 0..<40 {
+            try harness.enter("ann", 100, attributes: [("track", "t\(level)")])
+            try play("p\(level)", 5, on: "t\(level)")
+        }
+        try hideAnn()
+        try work()
+        #expect(try boards()[0].runTally.pendingCount == 40)
+    }
+
+    private func play(_ user: String, _ score: Int64, on track: String = "alps") throws {
+        var batch = SubmissionBatch([Entrant(user: user, score: [.integer(score)], attributes: [("track", track)])])
+        batch.offlineSecondsMax = 60
+        _ = try harness.submit(batch)
+        harness.commit()
+    }
+
+    private func hideAnn() throws {
+        try harness.command { shard, record throws(Refusal) in
+            try shard.setHidden(true, key, user: Array("ann".utf8), into: &record)
+        }.get()
+    }
+
+    /// Decides about the first waiting run.
+    private func decide(_ kind: Verdict.Kind) throws {
+        let id = try #require(try boards()[0].numberedRuns(in: [.pending, .review], of: nil).first).id
+        for _ in 0..<3 { try harness.load(harness.shard.runs.missing(toDecide: id, in: key)) }
+        _ = try harness.command { shard, record throws(Refusal) in
+            try shard.runs.decide(id, Verdict(kind), in: key, into: &record)
+        }.get()
+        try work()
+    }
+
+    /// Does the due work, which must come to an end.
+    private func work(afterDays days: Int = 0) throws {
+        harness.commit()
+        harness.now = harness.now.advanced(by: .seconds(days * 86_400))
+        for _ in 0..<20 where harness.shard.hasDueWork(at: harness.now) {
+            try harness.closeDueSeasons()
+            harness.commit()
+        }
+        #expect(!harness.shard.hasDueWork(at: harness.now))
+    }
+
+    /// The leaderboard and its levels.
+    private func boards() throws -> [Leaderboard] {
+        try harness.load(harness.shard.missingAltogether)
+        let whole = try harness.shard.resident(key, at: harness.now)
+        return [whole] + harness.shard.partNumbers(of: whole).map(harness.shard.residentLeaderboard)
+    }
+}

@@ -155,6 +155,18 @@ class Guide(Stage):
             do("hide")
             eventually(is_unwatched)
             game.end()
+        self.assertEqual([seen.path for seen in self.proxy.seen if "/runs" in seen.path], [])
+
+    def test_the_scene_shows_a_pending_score_and_the_reason_for_its_rejection(self) -> None:
+        self.create("harbour", {"runs": {"verify": {"by": "moderator"}}})
+        with self.play("player.gd", self.proxy.url) as game:
+            game.line("Click Run")
+            game.send('["run"]')
+            self.assertIn("No scores yet.", game.line("is waiting for verification."))
+            (waiting,) = self.ask("GET", "/v1/leaderboards/harbour/runs")["runs"]
+            self.ask("POST", f"/v1/leaderboards/harbour/runs/{waiting['id']}/verdict", {"verdict": "reject", "reason": "[b]No video."})
+            game.line("was rejected. [b]No video.")
+            game.end()
 
     def test_the_scene_has_levels_the_overall_table_and_tabs(self) -> None:
         def lap(user: str, track: str, seconds: int) -> None:

@@ -1,6 +1,7 @@
-"""`<laurel-board>` and the guide to friends and rivals, in Chromium."""
+"""`<laurel-board>` and the guides to rivals and verified runs, in Chromium."""
 
 import functools
+import json
 import re
 import threading
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
@@ -67,6 +68,33 @@ class Game(Reader):
             eventually(lambda: shown() == list(rows))
         except AssertionError:
             self.assertEqual(shown(), list(rows))
+
+    def test_the_guide_to_runs_shows_a_pending_score_and_then_its_verdict(self) -> None:
+        def decide(**verdict: str) -> None:
+            page.get_by_text("Your score of 120 is waiting for verification.").wait_for()
+            self.shows(page)
+            (waiting,) = self.ask("GET", "/v1/leaderboards/glide/runs")["runs"]
+            self.assertEqual(waiting["attachment_bytes"], 3)
+            self.assertIn("state", self.ask("POST", f"/v1/leaderboards/glide/runs/{waiting['id']}/verdict", verdict))
+
+        self.create("glide", json.loads(self.blocks("docs/build/verified-runs.md", "json")[0]))
+        self.create("plain")
+        self.submit("plain", "bob", 5)
+        (script,) = self.blocks("docs/build/verified-runs.md", "javascript")
+        page = self.open(f"""<laurel-board leaderboard="plain"></laurel-board><script type="module">{script}
+            const play = () => ({{ score: 120, inputs: new Uint8Array(3) }})
+            window.playRun = playRun</script>""")
+        self.shows(page, "1 bob 5")
+        page.locator("laurel-board").evaluate("board => board.setAttribute('leaderboard', 'glide')")
+        eventually(lambda: any("/glide/runs" in seen.path and seen.status == 200 for seen in self.proxy.seen))
+        page.evaluate("playRun()")
+        decide(verdict="reject", reason="<b>Too smooth.")
+        page.get_by_text("Your score of 120 was rejected. <b>Too smooth.").wait_for()
+        page.evaluate("playRun()")
+        decide(verdict="accept")
+        page.locator("tr[aria-current]").wait_for()
+        page.get_by_text("Your score").wait_for(state="hidden")
+        self.assertEqual([seen.path for seen in self.proxy.seen if "/plain/runs" in seen.path], [])
 
     def test_ten_more_lines_add_friends_and_offer_a_rival_s_ghost(self) -> None:
         self.shell(self.blocks("docs/start/quickstart.md", "sh")[0])

@@ -208,6 +208,11 @@ class Documents(Reader):
         if "/circles" in route:
             circle = self.ask("POST", "/v1/circles", {"name": "Class", "owner": "ann"})
             self.proxy.names.update(CIRCLE_ID=circle["id"], INVITATION_CODE=circle["invitation_code"])
+        if method == "POST" and route.endswith("/runs"):
+            self.create("glide", json.loads(self.blocks("docs/reference/http-api.md", "json")[1]))
+            ticket = self.ask("POST", "/v1/leaderboards/glide/runs", {"user": "bob"})["ticket"]
+            score = {"leaderboard": "glide", "user": "bob", "score": 1, "run": ticket, "attachment": "Z2hvc3QK"}
+            self.proxy.names["RUN_ID"] = self.ask("POST", "/v1/scores/update", score)["run"]
         if "/receipts/" in route:
             self.ask("POST", "/v1/scores/update", {"leaderboard": "race", "user": "ann", "score": 1}, {"Idempotency-Key": "run-17"})
         # Ann claims silver behind a cheater, whose ban then earns her gold.
@@ -215,7 +220,7 @@ class Documents(Reader):
             self.submit("cup", "cheat", 999)
         if route.endswith("/upgrade"):
             self.ask("PUT", "/v1/leaderboards/cup/hidden/cheat")
-        if route.endswith("/attachment"):
+        if route.endswith("{user}/attachment"):
             self.ask("POST", "/v1/scores/update", {"leaderboard": "race", "user": "ann", "score": 126, "attachment": "Z2hvc3QK"})
         if route.endswith("/purge"):
             self.ask("DELETE", "/v1/leaderboards/race")
@@ -236,7 +241,7 @@ class Packages(Stage):
 
     def test_javascript_is_small_and_its_types_are_found(self) -> None:
         folder = project("javascript")
-        for name, size in [("laurel.js", 9 * 1024), ("game.js", 5000), ("social.js", 2000), ("board.js", 5000)]:
+        for name, size in [("laurel.js", 9 * 1024), ("game.js", 5000), ("social.js", 2000), ("runs.js", 2000), ("board.js", 5000)]:
             packed = (folder / "node_modules/laurel-client" / name).read_bytes()
             self.assertLessEqual(len(gzip.compress(packed)), size)
             self.assertEqual(run("curl", "-fsS", f"http://127.0.0.1:{self.port}/sdk/{name}"), packed.decode())

@@ -129,7 +129,7 @@ class Rules(Results):
         if "delete" in step:
             self.ask("DELETE", f"/v1/leaderboards/{step['delete']}")
         if "admin" in step:
-            self.assertNotIn("code", self.ask("POST", step["admin"]))
+            self.assertNotIn("code", self.ask("POST", step["admin"], step.get("admin_body")))
         for user, score in step.get("others", {}).items():
             self.submit("race", user, score)
         for number in range(step.get("fill", 0)):

@@ -33,8 +33,9 @@ span { display: inline-grid; place-items: center; min-width: 1.75em; height: 1.7
 .m1, .m2, .m3 { background: #ecc94b; color: #15231c; font-weight: 700 }
 .m2 { background: #ccd6d1 }
 .m3 { background: #e2ab80 }
-p { margin: .75em .6em 0 }
-p:empty { margin: 0 }`
+p, .runs { margin: .75em .6em 0 }
+.runs { overflow-wrap: anywhere }
+p:empty, .runs:empty { margin: 0 }`
 
 /** @param {Element} element @param {Client} laurel */
 export function showBoard(element, laurel) {
@@ -66,12 +67,14 @@ class View {
   #table = make('table', { hidden: '' },
     make('thead', {}, make('tr', {}, ...['Place', 'Player', 'Score'].map(text => make('th', { scope: 'col' }, text)))), this.#rows)
   #status = make('p', { role: 'status' })
-  #panel = make('div', { id: 'panel' }, this.#table, this.#status)
+  #runs = make('div', { class: 'runs', part: 'runs', 'aria-live': 'polite' })
+  #panel = make('div', { id: 'panel' }, this.#table, this.#status, this.#runs)
   #observer = new MutationObserver(() => this.#update())
   // Ends everything that the latest update has started.
   #work = new AbortController()
   // The leaderboard and prefix that the picker lists.
   #listed = ''
+  #isVerified = false
 
   /** @param {Element} element @param {ShadowRoot} root @param {Client} laurel */
   constructor(element, root, laurel) {
@@ -124,6 +127,7 @@ class View {
     // Keeps the page from jumping while the next ranking loads.
     this.#panel.style.minHeight = `${this.#panel.offsetHeight}px`
     this.#table.hidden = true
+    this.#runs.textContent = ''
     if (!failures) this.#say('Loading…')
     if (!leaderboard) return this.#fail(new TypeError('<laurel-board> needs the attribute leaderboard'))
     const board = this.#laurel.leaderboard(leaderboard)
@@ -142,8 +146,30 @@ class View {
     const limit = Math.min(Math.max(parseInt(given.rows ?? '') || 10, 1), 100)
     const ranking = level === 'overall' ? { standings: true } : level === 'any' ? {} : { dimension: level }
     const players = tab === 'around' ? { radius: limit >> 1 } : tab === 'top' ? { limit } : circle ? { limit, circle } : { limit, friends: true }
-    signal.onabort = board.live({ window, season, user, ...ranking, ...players }, page => this.#draw(page, tab, level === 'overall'),
-      error => this.#fail(error), () => this.#say('Reconnecting…'))
+    const noteOwnEntry = user && this.#isVerified && !season ? this.#watchRuns(board, user, ranking.dimension, signal) : undefined
+    signal.onabort = board.live({ window, season, user, ...ranking, ...players }, page => {
+      this.#draw(page, tab, level === 'overall')
+      noteOwnEntry?.(page.me)
+    }, error => this.#fail(error), () => this.#say('Reconnecting…'))
+  }
+
+  // Returns a function for the player's entry on each page. A changed entry suggests a verdict, so it reads the runs again.
+  /** @param {Partial<import('./runs.js').Leaderboard>} board @param {string} user @param {string | undefined} level @param {AbortSignal} signal */
+  #watchRuns(board, user, level, signal) {
+    /** @type {(() => void) | undefined} */
+    let stop
+    /** @type {string} */
+    let shown
+    signal.addEventListener('abort', () => stop?.())
+    return (/** @type {Entry | null} */ me) => {
+      if (shown === `${me?.scores}`) return
+      shown = `${me?.scores}`
+      stop?.()
+      stop = board.liveRuns?.(user, runs => {
+        const text = describeRuns(runs.filter(run => !level || Object.entries(run.dimensions).some(pair => pair.join(':') === level)))
+        if (this.#runs.textContent !== text) this.#runs.textContent = text
+      })
+    }
   }
 
   // Returns the selected tab. Without a wanted one, it hides them all.
@@ -162,7 +188,7 @@ class View {
     const prefix = this.#prefix.value.trim() || undefined
     const listed = JSON.stringify([board.id, prefix])
     if (listed === this.#listed) return
-    const { title, dimensions = [], standings } = await board.describe({ signal })
+    const { title, dimensions = [], standings, runs } = await board.describe({ signal })
     const pages = await Promise.all(dimensions.filter(each => each.of === 'run')
       .map(each => board.levels({ by: each.name, prefix, limit: LEVELS_MAX, user: undefined, signal })))
     signal.throwIfAborted()
@@ -177,6 +203,7 @@ class View {
     this.#prefix.hidden = !pages.some(page => page.nextCursor || !this.#prefix.hidden)
     setAttributes(this.#table, { 'aria-label': title ?? board.id })
     this.#listed = listed
+    this.#isVerified = !!runs?.verify
   }
 
   #selectLevel(level = this.#picker.options[0].value) {
@@ -219,6 +246,21 @@ function row({ user, name, tag, country, rank, relativeRank = rank, scores, disp
     make('th', { scope: 'row' }, make('div', {}, make('bdi', {}, name ?? user.replace(/^_guest:(.{0,8}).*/, 'Guest $1')),
       make('small', {}, isOwn ? make('b', {}, 'you ') : '', make('bdi', {}, [tag, country].filter(Boolean).join(' · '))))),
     make('td', {}, ...(isOverall ? total() : [score])))
+}
+
+// The newest run that waits, and the newest of all if it has failed.
+/** @param {import('./runs.js').RecordedRun[]} runs */
+function describeRuns(runs) {
+  const waiting = runs.filter(run => run.state === 'pending' || run.state === 'review').at(-1)
+  const last = runs.at(-1)
+  /** @param {import('./runs.js').RecordedRun} run */
+  const score = ({ display, scores }) => `Your score of ${display ?? scores.map(number).join(' · ')}`
+  return [
+    waiting && `${score(waiting)} is waiting for verification.`,
+    last?.state === 'expired' && `${score(last)} wasn’t verified in time.`,
+    last?.state === 'rejected' && `${score(last)} was rejected.`,
+    last?.state === 'rejected' && last.reason,
+  ].filter(Boolean).join(' ')
 }
 
 // Strings become text, never markup.

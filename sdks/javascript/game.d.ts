@@ -125,6 +125,13 @@ export interface Definition {
   /** The values of a `run` dimension are levels. */
   dimensions?: { name: string; of: string }[]
   standings?: { dimension: string; by: 'sum' | 'points'; points?: number[] } | null
+  runs?: {
+    required: boolean
+    seed: 'fresh' | 'season'
+    window?: string
+    ticketSeconds: number
+    verify?: { by: 'server' | 'moderator'; top: number | 'all'; waitSeconds: number }
+  }
   entryCount: number
   [field: string]: unknown
 }

@@ -77,6 +77,8 @@ export interface Details {
   dimensions?: Record<string, string>
   /** The version of the game, which a leaderboard can refuse. */
   build?: string
+  /** The ticket from `startRun`. */
+  run?: string
 }
 
 /** Which ranking to read. By default the all-time one. */
@@ -146,8 +148,12 @@ export interface Page {
 
 /** The user's entry after a submission. */
 export interface Place {
-  /** False if the entry was as good or better. */
+  /** False if the entry was as good or better, or if the score is pending. */
   accepted: boolean
+  /** The score waits for a verdict. `score` is then the submitted one, and `rank` the rank that it would get. */
+  pending?: boolean
+  /** The ID of the pending run. */
+  run?: string
   /** Whether an earlier try had entered the score. */
   replayed: boolean
   /** The error code if `metadata.name` wasn't stored as the player's name. */
@@ -163,7 +169,7 @@ export interface Place {
   levels: LevelPlace[]
 }
 
-export interface LevelPlace extends Omit<Place, 'replayed' | 'nameError' | 'levels'> {
+export interface LevelPlace extends Omit<Place, 'replayed' | 'nameError' | 'levels' | 'pending' | 'run'> {
   dimension: string
   value: string
 }

@@ -503,7 +503,8 @@ class Queue {
       .catch(error => (error instanceof LaurelError && error.status !== 401 ? error : Promise.reject(error)))
       .finally(() => aged && (this.#sentUntil = Math.max(this.#sentUntil, Date.now() - age + 1) || 0))
     const isPlanLimit = outcome.code === 'plan_limit'
-    if (item.submission?.attachment && (outcome.status === 413 || outcome.code === 'limit_reached' || (isPlanLimit && !outcome.retryAfter))) {
+    if (item.submission?.attachment && !this.#isRun(record) &&
+      (outcome.status === 413 || outcome.code === 'limit_reached' || (isPlanLimit && !outcome.retryAfter))) {
       if (this.#read(name)) this.#store.write(name, `${sentAt}\n${JSON.stringify({ ...item.submission, attachment: undefined })}`)
       return this.#settle(name, reached, body)
     }
@@ -535,9 +536,16 @@ class Queue {
   // Without a network this fails first, and the score stays unsent.
   /** @param {string} id */
   async #describe(id) {
-    const { columns } = await this.#laurel.request('GET', `/v1/leaderboards/${segment(id)}`)
+    const { columns, runs } = await this.#laurel.request('GET', `/v1/leaderboards/${segment(id)}`)
       .catch(error => (isFinal(error) || ['missing_scope', 'shard_corrupted'].includes(error.code) ? {} : Promise.reject(error)))
     if (columns) this.#note('columns', id, columns)
+    if (columns) this.#note('verified', id, runs?.verify)
+  }
+
+  // A run is worthless without its recording, and the better one that would replace it may be rejected.
+  /** @param {QueueRecord} record */
+  #isRun(record) {
+    return record.item.submission?.run || this.#notes('verified')[record.item.submission?.leaderboard]
   }
 
   /** @param {string} name @param {LaurelError} reason */
@@ -583,7 +591,7 @@ class Queue {
   /** @param {QueueRecord} record @param {LaurelError} error */
   #makeRoom(record, error) {
     const known = this.#notes('columns')
-    const spare = findSpare([...this.#records(), record].flatMap(record => comparable(record, known) ?? []))
+    const spare = findSpare([...this.#records(), record].filter(record => !this.#isRun(record)).flatMap(record => comparable(record, known) ?? []))
     if (!spare) throw error
     this.#options.onRefused(spare.item, error)
     if (spare.name !== record.name) this.#store.remove(spare.name)
@@ -591,7 +599,7 @@ class Queue {
     return spare.name
   }
 
-  // For each leaderboard, `columns` has its columns, and `missing` the time since which it has been missing.
+  // For each leaderboard, `columns` has its columns, `verified` its verifier, and `missing` the time since which it has been missing.
   /** @param {string} name */
   #notes(name) {
     return { __proto__: null, ...parse(this.#store.read(name) ?? '') }
@@ -738,8 +746,8 @@ function claimsOf(token) {
 }
 
 /** @param {string} leaderboard @param {string} user @param {Scores} score @param {Details & {attachment?: string}} details */
-export function submission(leaderboard, user, score, { at, metadata, dimensions, build, attachment }) {
-  return { leaderboard, user, scores: [score].flat().map(String), at: at?.toISOString(), metadata, dimensions, build, attachment }
+export function submission(leaderboard, user, score, { at, metadata, dimensions, build, attachment, run }) {
+  return { leaderboard, user, scores: [score].flat().map(String), at: at?.toISOString(), metadata, dimensions, build, attachment, run }
 }
 
 /** @param {Laurel} laurel @param {unknown} body @param {RequestOptions} options */

@@ -1,5 +1,5 @@
 /*! Apache-2.0 */
-// The full client. It adds levels, friends, circles and the inbox to game.js.
+// Adds levels, friends, circles and the inbox to game.js.
 import * as game from './game.js'
 import * as core from './laurel.js'
 
@@ -176,7 +176,7 @@ export class Laurel extends internals.Laurel {
   }
 }
 
-class Leaderboard extends internals.Leaderboard {
+export class Leaderboard extends internals.Leaderboard {
   #laurel
   #levelsPath
 

@@ -262,6 +262,40 @@ Reviews:
   decideReview:
     path: /v1/reviews/REVIEW_ID
     body: {decision: keep, note: seen on video}
+Verified runs:
+  startRun:
+    id: glide
+    body: {user: ann}
+    javascript: "const { ticket, seed } = await laurel.leaderboard('glide').startRun('ann')"
+    python: run = laurel.leaderboard("glide").start_run("ann")
+    csharp: var run = await laurel.Leaderboard("glide").StartRunAsync("ann");
+    swift: 'let started = try await laurel.leaderboard("glide").startRun(user: "ann")'
+  listRuns:
+    id: glide
+    query: state=pending
+    javascript: "const { runs } = await laurel.leaderboard('glide').runs({ state: 'pending' })"
+    python: runs = laurel.leaderboard("glide").runs(state="pending").runs
+    csharp: 'var page = await laurel.Leaderboard("glide").RunsAsync(state: "pending");'
+    swift: 'let page = try await laurel.leaderboard("glide").runs(state: .pending)'
+  getRun:
+    id: glide
+    javascript: "const { state, reason } = await laurel.leaderboard('glide').run('RUN_ID')"
+    python: print(laurel.leaderboard("glide").run("RUN_ID").state)
+    csharp: Console.WriteLine((await laurel.Leaderboard("glide").RunAsync("RUN_ID")).State);
+    swift: print(try await laurel.leaderboard("glide").run("RUN_ID").state)
+  getRunAttachment:
+    id: glide
+    javascript: const recording = await laurel.leaderboard('glide').runAttachment('RUN_ID')
+    python: recording = laurel.leaderboard("glide").run_attachment("RUN_ID")
+    csharp: var recording = await laurel.Leaderboard("glide").RunAttachmentAsync("RUN_ID");
+    swift: let recording = try await laurel.leaderboard("glide").runAttachment("RUN_ID")
+  decideRun:
+    id: glide
+    body: {verdict: reject, reason: The video is cut.}
+    javascript: await laurel.leaderboard('glide').decideRun('RUN_ID', 'reject', 'The video is cut.')
+    python: laurel.leaderboard("glide").decide_run("RUN_ID", "reject", "The video is cut.")
+    csharp: await laurel.Leaderboard("glide").DecideRunAsync("RUN_ID", RunVerdict.Reject, "The video is cut.");
+    swift: 'try await laurel.leaderboard("glide").decideRun("RUN_ID", .reject, reason: "The video is cut.")'
 Events:
   listEvents:
     query: type=leader.changed

@@ -39,13 +39,13 @@ func perform(step: Dictionary) -> Variant:
 	var board := laurel.leaderboard(step.board)
 	var user: String = step.get("user", "")
 	var scores := Array(step.score.split(",")).map(number)
-	var details := pick(step, ["user", "metadata", "dimensions", "build", "key"])
+	var details := pick(step, ["user", "metadata", "dimensions", "build", "run", "key"])
 	if "at" in step:
 		details["at"] = step.at / 1000.0
 	if "attachment" in step:
 		details["attachment"] = Marshalls.base64_to_raw(step.attachment)
 	var ranking := pick(step, ["window", "season", "dimension", "standings", "circle"])
-	var query := ranking.merged(pick(step, ["user", "limit", "cursor", "from_rank", "sorted", "min_score", "max_score", "buckets", "ranks"]))
+	var query := ranking.merged(pick(step, ["user", "limit", "cursor", "from_rank", "sorted", "min_score", "max_score", "buckets", "ranks", "state"]))
 	var updates: Array = step.get("updates", []).map(
 		func(each: Dictionary) -> Dictionary: return {"leaderboard": each.board, "user": each.user, "score": number(each.score)}
 	)
@@ -63,6 +63,9 @@ func perform(step: Dictionary) -> Variant:
 		"rank": return await board.rank(user, ranking.merged({"metadata": true}))
 		"ranks": return await board.ranks(step.users, query)
 		"attachment": return await board.attachment(user, ranking)
+		"start_run": return await board.start_run(details)
+		"run", "run_attachment": return await board.call(step["call"], step.id)
+		"decide_run": return await board.decide_run(step.id, step.verdict, step.get("reason", ""))
 		"describe": return await board.describe()
 		"result", "rewards": return await board.call(step["call"], step.window, query)
 		"claim": return await board.claim(step.window, step.season, step.get("key", ""), user)
@@ -125,9 +128,9 @@ func describe(kind: String, it: Variant) -> Dictionary:
 			page = it
 			return rows(page)
 		"submit":
-			return fields(it, ["rank", "previous_rank"]).merged({
+			return fields(it, ["rank", "previous_rank", "run"]).merged({
 				"score": Wire.text_of(it.scores), "previous_score": Wire.text_of(it.previous_scores), "accepted": it.accepted,
-				"replayed": it.replayed, "windows": it.windows.map(line.bind(["window", "season", "rank"])),
+				"replayed": it.replayed, "pending": it.pending, "windows": it.windows.map(line.bind(["window", "season", "rank"])),
 			})
 		"together": return {"ranks": column(it, "rank")}
 		"sign_in_twice": return {"users": column(it, "user")}
@@ -137,7 +140,10 @@ func describe(kind: String, it: Variant) -> Dictionary:
 			var entry := fields(it, ["metadata", "percentile", "name", "display", "attachment_bytes"])
 			return entry.merged({"entry": row(it), "at": roundi(it.updated_at * 1000)})
 		"ranks": return {"entries": it.entries.map(row), "not_found": it.not_found, "relative": column(it.entries, "relative_rank")}
-		"attachment": return {"attachment": Marshalls.raw_to_base64(it.bytes)} if it.bytes else {}
+		"start_run": return fields(it, ["id", "ticket", "seed"])
+		"runs": return {"runs": column(it.runs, "id"), "cursor": or_null(it.next_cursor)}
+		"run", "decide_run": return fields(it, ["seed", "reason", "dimensions"]).merged({"run": line(it, ["user", "scores", "state"])})
+		"attachment", "run_attachment": return {"attachment": Marshalls.raw_to_base64(it.bytes)} if it.bytes else {}
 		"describe": return {"title": it.title}
 		"result":
 			return {

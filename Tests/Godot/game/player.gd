@@ -21,6 +21,8 @@ func _process(_delta: float) -> void:
 	var picker: OptionButton = board._level_picker
 	if picker.visible:
 		parts.append(", ".join(range(picker.item_count).map(picker.get_item_text)))
+	if board._run_notice.visible:
+		parts.append(board._run_notice.text)
 	if shown != " | ".join(parts):
 		shown = " | ".join(parts)
 		print(shown)

@@ -94,7 +94,7 @@ static class Driver
         var scores = step.At<string>("score").Split(',').Select(Number).ToArray();
         var details = new Details
         {
-            Metadata = step.At<Document>("metadata"), Build = step.At<string>("build"), Key = step.At<string>("key"),
+            Metadata = step.At<Document>("metadata"), Build = step.At<string>("build"), Run = step.At<string>("run"), Key = step.At<string>("key"),
             Dimensions = step.At<Document>("dimensions")?.ToDictionary(pair => pair.Key, pair => (string)pair.Value),
         };
         if (step.ContainsKey("at")) details.At = DateTimeOffset.FromUnixTimeMilliseconds(step.At<long>("at"));
@@ -113,6 +113,7 @@ static class Driver
                 {
                     ["rank"] = place.Rank, ["previous_rank"] = place.PreviousRank, ["score"] = string.Join(",", place.Scores),
                     ["previous_score"] = string.Join(",", place.PreviousScores), ["accepted"] = place.Accepted, ["replayed"] = place.Replayed,
+                    ["pending"] = place.Pending, ["run"] = place.Run,
                     ["windows"] = place.Windows.Select(each => $"{each.Window} {each.Season} {each.Rank}"),
                 };
             case "top": return Rows(page = await board.TopAsync(limit, step.At<long?>("from_rank") ?? 1, user, ranking));
@@ -148,6 +149,16 @@ static class Driver
             case "claim":
                 var winner = await board.ClaimAsync(user, ranking.Window, ranking.Season, details.Key);
                 return new Document { ["winner"] = Won(winner) };
+            case "start_run":
+                var started = await board.StartRunAsync(user, details.Dimensions);
+                return new Document { ["id"] = started.Id, ["ticket"] = started.Ticket, ["seed"] = started.Seed };
+            case "runs":
+                var listed = await board.RunsAsync(user, step.At<string>("state"), limit, step.At<string>("cursor"));
+                return new Document { ["runs"] = listed.Runs.Select(each => each.Id), ["cursor"] = listed.NextCursor };
+            case "run": return Judged(await board.RunAsync(step.At<string>("id")));
+            case "decide_run":
+                var verdict = (RunVerdict)Enum.Parse(typeof(RunVerdict), step.At<string>("verdict"), true);
+                return Judged(await board.DecideRunAsync(step.At<string>("id"), verdict, step.At<string>("reason")));
             case "together":
                 var places = await Task.WhenAll(Enumerable.Range(0, 5).Select(_ => board.SubmitAsync(user, 1)));
                 return new Document { ["ranks"] = places.Select(each => each.Rank) };
@@ -226,6 +237,8 @@ static class Driver
 
     static Document One(string name, object value) => new Document { [name] = value };
     static Document Named(PlayerProfile player) => new Document { ["user"] = player.User, ["name"] = player.Name };
+    static Document Judged(RecordedRun run) =>
+        new Document { ["run"] = $"{run.User} {run.Score} {run.State}", ["seed"] = run.Seed, ["reason"] = run.Reason, ["dimensions"] = run.Dimensions };
     static string Line(RankedGroup each) => $"{each.Rank} {each.Group} {each.Score} {each.Members}";
 
     static async Task<Document> PlayerCall(Document step)
@@ -261,7 +274,8 @@ static class Driver
         switch (call)
         {
             case "attachment":
-                var bytes = await board.AttachmentAsync(user, ranking);
+            case "run_attachment":
+                var bytes = await (call == "attachment" ? board.AttachmentAsync(user, ranking) : board.RunAttachmentAsync(step.At<string>("id")));
                 return One("attachment", bytes == null ? null : Convert.ToBase64String(bytes));
             case "describe": return One("title", (await board.DescribeAsync()).Title);
             case "seasons": return One("seasons", (await board.SeasonsAsync()).Seasons.Select(each => $"{each.Window} {each.Season} {each.Entries}"));

@@ -118,11 +118,11 @@ struct Driver {
         case "submit":
             let place = try await board.submit(
                 user: user!, scores: scores, at: at, metadata: metadata, dimensions: dimensions,
-                build: step["build"].string, attachment: attachment, key: step["key"].string)
+                build: step["build"].string, attachment: attachment, run: step["run"].string, key: step["key"].string)
             return try [
                 "rank": json(place.rank), "previous_rank": json(place.previousRank), "score": json(text(place.scores)),
                 "previous_score": json(text(place.previousScores)), "accepted": json(place.accepted),
-                "replayed": json(place.replayed),
+                "replayed": json(place.replayed), "pending": .bool(place.isPending), "run": json(place.run),
                 "windows": .array(place.windows.map { "\($0.window) \($0.season) \($0.rank ?? 0)" }),
             ]
         case "top":
@@ -198,9 +198,10 @@ struct Driver {
         case "enqueue":
             try await laurel.queue!.submit(
                 to: board.id, user: user, scores: scores, at: at, metadata: metadata, dimensions: dimensions,
-                build: step["build"].string, attachment: attachment)
+                build: step["build"].string, attachment: attachment, run: step["run"].string)
         case "flush": try await laurel.queue!.flush()
         default:
+            if let answer = try await runCall(step, board, dimensions) { return answer }
             if let answer = try await playerCall(step) { return answer }
             if let answer = try await boardCall(step, board, scores, ranking) { return answer }
         }
@@ -257,6 +258,31 @@ struct Driver {
         default: fatalError("unknown call")
         }
         return nil
+    }
+
+    func runCall(_ step: JSON, _ board: Leaderboard, _ dimensions: [String: String]) async throws -> JSON? {
+        let (user, id) = (step["user"].string, step["id"].string)
+        let run: RecordedRun
+        switch step["call"] {
+        case "start_run":
+            let started = try await board.startRun(user: user!, dimensions: dimensions)
+            return try json(["id": started.id, "ticket": started.ticket, "seed": started.seed])
+        case "runs":
+            let state = step["state"].string.flatMap(RecordedRun.State.init)
+            let page = try await board.runs(
+                user: user, state: state, limit: step["limit"].int, cursor: step["cursor"].string)
+            return try ["runs": json(page.runs.map(\.id)), "cursor": json(page.nextCursor)]
+        case "run_attachment": return try await ["attachment": json(board.runAttachment(id!))]
+        case "run": run = try await board.run(id!)
+        case "decide_run":
+            let verdict = RunVerdict(rawValue: step["verdict"].string!)!
+            run = try await board.decideRun(id!, verdict, reason: step["reason"].string)
+        default: return nil
+        }
+        let line: JSON = "\(run.user) \(run.score) \(run.state)"
+        return try [
+            "run": line, "seed": json(run.seed), "reason": json(run.reason), "dimensions": json(run.dimensions),
+        ]
     }
 
     func playerCall(_ step: JSON) async throws -> JSON? {

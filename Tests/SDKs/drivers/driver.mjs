@@ -49,13 +49,15 @@ async function call(step) {
   const board = laurel.leaderboard(step.board)
   const scores = String(step.score).split(',').map(text => (/^-?\d{16,}$/.test(text) ? BigInt(text) : Number(text)))
   const attachment = step.attachment && Uint8Array.from(atob(step.attachment), letter => letter.charCodeAt(0))
-  const details = { at: step.at && new Date(step.at), metadata: step.metadata, dimensions: step.dimensions, build: step.build, attachment, key }
+  const { metadata, dimensions, build, run } = step
+  const details = { at: step.at && new Date(step.at), metadata, dimensions, build, attachment, run, key }
   const ranking = { window: step.window, season: step.season, dimension: step.dimension, metadata: true }
   switch (step.call) {
     case 'submit': {
       const place = await board.submit(user, scores, details)
       return {
         rank: place.rank, previous_rank: place.previousRank, score: `${place.scores}`, previous_score: `${place.previousScores}`,
+        pending: place.pending ?? false, run: place.run,
         accepted: place.accepted, replayed: place.replayed, windows: place.windows.map(each => `${each.window} ${each.season} ${each.rank}`),
       }
     }
@@ -113,8 +115,17 @@ async function call(step) {
     case 'reset_name': await laurel.resetName(user); break
     case 'find_players': return { players: (await laurel.findPlayers(step.prefix)).map(each => `${each.user} ${each.name}`) }
     case 'erase': await laurel.eraseUser(user); break
-    case 'attachment': {
-      const bytes = await board.attachment(user, { window })
+    case 'start_run': return board.startRun(user, { dimensions })
+    case 'runs': {
+      const found = await board.runs({ user, state: step.state, limit, cursor })
+      return { runs: found.runs.map(each => each.id), cursor: found.nextCursor }
+    }
+    case 'run': case 'decide_run': {
+      const found = await (step.verdict ? board.decideRun(step.id, step.verdict, step.reason) : board.run(step.id))
+      return { run: `${found.user} ${found.scores} ${found.state}`, seed: found.seed, reason: found.reason, dimensions: found.dimensions }
+    }
+    case 'attachment': case 'run_attachment': {
+      const bytes = await (step.id ? board.runAttachment(step.id) : board.attachment(user, { window }))
       return { attachment: bytes && btoa(Array.from(bytes, byte => String.fromCharCode(byte)).join('')) }
     }
     case 'describe': return { title: (await board.describe()).title }

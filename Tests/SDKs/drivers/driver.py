@@ -50,7 +50,13 @@ def problem(error: LaurelError) -> Document:
 def summary(call: str, found: Any) -> Document:
     """What a call about a leaderboard has returned."""
     match call:
-        case "attachment":
+        case "start_run":
+            return {"id": found.id, "ticket": found.ticket, "seed": found.seed}
+        case "runs":
+            return {"runs": [each.id for each in found.runs], "cursor": found.next_cursor}
+        case "run" | "decide_run":
+            return {"run": f"{found.user} {text(found.scores)} {found.state}", **pick(vars(found), "seed", "reason", "dimensions")}
+        case "attachment" | "run_attachment":
             return {"attachment": found and base64.b64encode(found).decode()}
         case "describe":
             return {"title": found.title}
@@ -128,7 +134,7 @@ class Driver:
     async def call(self, step: Document) -> Document:
         board, user = self.laurel.leaderboard(step["board"]), step.get("user")
         scores = json.loads(f"[{step['score']}]")
-        details = pick(step, "metadata", "dimensions", "build", "key")
+        details = pick(step, "metadata", "dimensions", "build", "run", "key")
         ranking = pick(step, "window", "season", "dimension") | {"metadata": True}
         if "at" in step:
             details["at"] = datetime.fromtimestamp(step["at"] / 1000, UTC)
@@ -145,6 +151,7 @@ class Driver:
                 return {
                     "rank": place.rank, "previous_rank": place.previous_rank, "score": text(place.scores),
                     "previous_score": text(place.previous_scores), "accepted": place.accepted, "replayed": place.replayed,
+                    "pending": place.pending, "run": place.run,
                     "windows": [f"{each.window} {each.season} {each.rank}" for each in place.windows]}
             case "top":
                 return self.show(await use(board.top, **ranking, **pick(step, "limit", "user", "from_rank")))
@@ -199,7 +206,7 @@ class Driver:
                 return dict(await use(self.laurel.export_user, user))
             case name:
                 options = pick(step, "window", "season", "user", "limit", "cursor", "key", "dry_run")
-                options |= pick(step, "group", "min_score", "max_score", "buckets", "ranks")
+                options |= pick(step, "group", "min_score", "max_score", "buckets", "ranks", "dimensions", "state", "verdict", "reason")
                 return summary(name, await use(getattr(board, name), *pick(step, "id").values(), **options))
         return {"count": self.laurel.queue.count}
 

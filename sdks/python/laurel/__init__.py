@@ -10,6 +10,7 @@ from ._leaderboard import AsyncLeaderboard, AsyncPage
 from ._levels import LevelPage, ListedLevel
 from ._queue import AsyncQueue, Queued, QueueOptions
 from ._results import ErasedPlace, ErasedPlaces, Placing, SeasonResult, Winner, Winners
+from ._runs import RecordedRun, RunPage, RunState, RunTicket, RunVerdict
 from ._statistics import Bucket, Distance, Mark, ScorePlace, ScoreRange, Tier, Tiers
 from ._store import DirectoryStore, Store
 from ._strikes import EntryChange, RecordedScore, ScorePage, StrikeOutcome
@@ -20,7 +21,8 @@ __all__ = [
     "AsyncLaurel", "AsyncLeaderboard", "AsyncPage", "AsyncQueue", "Bucket", "ClaimableReward", "Column", "Definition", "Device",
     "DirectoryStore", "Distance", "Entry", "EntryChange", "ErasedPlace", "ErasedPlaces", "FieldError", "FriendCode", "Group", "Groups",
     "InboxPage", "Laurel", "LaurelError", "Leaderboard", "LevelPage", "LevelPlace", "ListedLevel", "Mark", "Overtaking", "Page", "Place",
-    "Placing", "Player", "PlayerCircle", "PlayerPage", "Queue", "QueueOptions", "Queued", "Ranks", "RecordedScore", "Score", "ScorePage",
-    "ScorePlace", "ScoreRange", "Season", "SeasonResult", "Seasons", "SourceGuest", "Standing", "Store", "StrikeOutcome", "Tier", "Tiers",
-    "Tournament", "TransferCode", "Update", "WindowPlace", "Winner", "Winners", "player_token",
+    "Placing", "Player", "PlayerCircle", "PlayerPage", "Queue", "QueueOptions", "Queued", "Ranks", "RecordedRun", "RecordedScore",
+    "RunPage", "RunState", "RunTicket", "RunVerdict", "Score", "ScorePage", "ScorePlace", "ScoreRange", "Season", "SeasonResult", "Seasons",
+    "SourceGuest", "Standing", "Store", "StrikeOutcome", "Tier", "Tiers", "Tournament", "TransferCode", "Update", "WindowPlace", "Winner",
+    "Winners", "player_token",
 ]

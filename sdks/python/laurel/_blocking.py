@@ -18,6 +18,7 @@ from ._leaderboard import AsyncLeaderboard, AsyncPage
 from ._levels import LevelPage, LevelQuery, LevelSettings, ListedLevel
 from ._queue import AsyncQueue, QueueOptions
 from ._results import ErasedPlaces, PlaceQuery, RewardScope, SeasonQuery, SeasonResult, Winner, Winners
+from ._runs import RecordedRun, RunPage, RunQuery, RunTicket, RunVerdict
 from ._session import OnWaiting, Options
 from ._statistics import Bounds, Bucket, Mark, RangeQuery, ScorePlace, ScoreRange, TierQuery, Tiers
 from ._strikes import ScorePage, StrikeOptions, StrikeOutcome
@@ -364,6 +365,26 @@ class Leaderboard:
     def attachment(self, user: str, **query: Unpack[RankingName]) -> bytes | None:
         """None if the user has no entry, or the entry has no attachment."""
         return wait(self._board.attachment(user, **query))
+
+    def start_run(self, user: str, *, dimensions: Mapping[str, str] | None = None) -> RunTicket:
+        """To finish the run, submit its score with the ticket as `run`, and with the same `dimensions`."""
+        return wait(self._board.start_run(user, dimensions=dimensions))
+
+    def runs(self, **query: Unpack[RunQuery]) -> RunPage:
+        """Oldest first. By default those that wait for a verdict, or with `user` all of that player's."""
+        return wait(self._board.runs(**query))
+
+    def run(self, run_id: str) -> RecordedRun:
+        """A player's token reads only that player's runs, and a key needs the admin scope."""
+        return wait(self._board.run(run_id))
+
+    def run_attachment(self, run_id: str) -> bytes | None:
+        """None if the run has no attachment."""
+        return wait(self._board.run_attachment(run_id))
+
+    def decide_run(self, run_id: str, verdict: RunVerdict, reason: str | None = None) -> RecordedRun:
+        """The player can read the reason. Needs the admin scope."""
+        return wait(self._board.decide_run(run_id, verdict, reason))
 
     def describe(self) -> Definition:
         return wait(self._board.describe())

@@ -11,6 +11,7 @@ from ._errors import LaurelError
 from ._levels import LevelPage, LevelQuery, LevelSettings, ListedLevel
 from ._live import LiveBoards
 from ._results import ErasedPlaces, PlaceQuery, RewardScope, SeasonQuery, SeasonResult, Winner, Winners
+from ._runs import RecordedRun, RunPage, RunQuery, RunTicket, RunVerdict
 from ._session import OnWaiting, Session
 from ._statistics import Bounds, Bucket, Mark, RangeQuery, ScorePlace, ScoreRange, TierQuery, Tiers
 from ._strikes import ScorePage, StrikeOptions, StrikeOutcome
@@ -122,15 +123,27 @@ class AsyncLeaderboard:
 
     async def attachment(self, user: str, **query: Unpack[RankingName]) -> bytes | None:
         """None if the user has no entry, or the entry has no attachment."""
-        try:
-            content = await self._read(f"entries/{segment(user)}/attachment", query)
-        except LaurelError as error:
-            if error.code in ("unknown_user", "attachment_not_found"):
-                return None
-            raise
-        if not isinstance(content, bytes):
-            raise LaurelError("bad_answer", "The answer isn't from Laurel.")
-        return content
+        return await self._download(f"entries/{segment(user)}/attachment", query)
+
+    async def start_run(self, user: str, *, dimensions: Mapping[str, str] | None = None) -> RunTicket:
+        """To finish the run, submit its score with the ticket as `run`, and with the same `dimensions`."""
+        return RunTicket.of(await self._post_with_retries("runs", {"user": user, "dimensions": dict(dimensions or {})}))
+
+    async def runs(self, **query: Unpack[RunQuery]) -> RunPage:
+        """Oldest first. By default those that wait for a verdict, or with `user` all of that player's."""
+        return RunPage.of(await self._read("runs", query))
+
+    async def run(self, run_id: str) -> RecordedRun:
+        """A player's token reads only that player's runs, and a key needs the admin scope."""
+        return RecordedRun.of(await self._read(f"runs/{segment(run_id)}", {}))
+
+    async def run_attachment(self, run_id: str) -> bytes | None:
+        """None if the run has no attachment."""
+        return await self._download(f"runs/{segment(run_id)}/attachment", {})
+
+    async def decide_run(self, run_id: str, verdict: RunVerdict, reason: str | None = None) -> RecordedRun:
+        """The player can read the reason. Needs the admin scope."""
+        return RecordedRun.of(await self._post_with_retries(f"runs/{segment(run_id)}/verdict", {"verdict": verdict, "reason": reason}))
 
     async def describe(self) -> Definition:
         return Definition.of(await self._session.request("GET", f"/v1/leaderboards/{segment(self.id)}"))
@@ -219,6 +232,21 @@ class AsyncLeaderboard:
     async def restore(self, score_id: str, **options: Unpack[StrikeOptions]) -> StrikeOutcome:
         """Undoes a strike. Needs the admin scope."""
         return StrikeOutcome.of(await self._session.request("DELETE", self._path(f"strikes/{segment(score_id)}", options)))
+
+    async def _download(self, route: str, query: Mapping[str, object]) -> bytes | None:
+        try:
+            content = await self._read(route, query)
+        except LaurelError as error:
+            if error.code in ("unknown_user", "attachment_not_found"):
+                return None
+            raise
+        if not isinstance(content, bytes):
+            raise LaurelError("bad_answer", "The answer isn't from Laurel.")
+        return content
+
+    async def _post_with_retries(self, route: str, fields: Document) -> Any:
+        body = {name: value for name, value in fields.items() if value is not None}
+        return await self._session.request("POST", self._path(route, {}), body, key=secrets.token_hex(16))
 
     async def _pay(self, action: str, user: str, query: Mapping[str, object], key: str | None) -> Winner:
         path = self._path(f"rewards/{segment(user)}/{action}", query)

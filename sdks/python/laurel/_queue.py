@@ -68,6 +68,10 @@ class Record(NamedTuple):
         except ValueError:
             return None
 
+    def is_run(self, verified: Document) -> bool:
+        """A run is worthless without its recording, and the better one that would replace it may be rejected."""
+        return bool(self.fields.get("run") or verified.get(self.leaderboard))
+
 
 class Hold(NamedTuple):
     until: float
@@ -230,7 +234,7 @@ class AsyncQueue:
         try:
             place = await self._send(record)
         except LaurelError as error:
-            if is_about_size(error) and record.fields.get("attachment"):
+            if is_about_size(error) and record.fields.get("attachment") and not record.is_run(self._notes("verified")):
                 await self._amend(name, {field: value for field, value in record.fields.items() if field != "attachment"}, record.sent_at)
                 await self._settle(name, reached, record.fields)
             elif is_hold(error) and (error.code != "unknown_leaderboard" or await self._may_return(record.leaderboard)):
@@ -297,6 +301,7 @@ class AsyncQueue:
                 raise
         else:
             await self._note("columns", leaderboard, answer.get("columns"))
+            await self._note("verified", leaderboard, (answer.get("runs") or {}).get("verify"))
 
     async def _may_return(self, leaderboard: str) -> bool:
         """Whether a missing leaderboard may still be undeleted."""
@@ -306,7 +311,8 @@ class AsyncQueue:
         return now - since < UNDELETE_MS
 
     def _spare(self, names: list[str], new: Record) -> Record:
-        known, records = self._notes("columns"), {record.name: record for record in [*map(self._read, names), new] if record}
+        known, verified = self._notes("columns"), self._notes("verified")
+        records = {record.name: record for record in [*map(self._read, names), new] if record and not record.is_run(verified)}
         scores = (comparable(name, record.fields, bool(record.sent_at), known) for name, record in records.items())
         if spare := find_spare([score for score in scores if score]):
             return records[spare]
@@ -322,7 +328,7 @@ class AsyncQueue:
             self._dropping.remove(record.name)
 
     def _notes(self, name: str) -> Document:
-        """For each leaderboard, `columns` has its columns, and `missing` the time since which it has been missing."""
+        """For each leaderboard, `columns` has its columns, `verified` its verifier, and `missing` the time when it went missing."""
         return parse(self._store.read(name) or "") or {}
 
     async def _note(self, name: str, leaderboard: str, value: object) -> None:

@@ -19,6 +19,7 @@ class BatchDetails(TypedDict, total=False):
     metadata: Mapping[str, Any]  # At most 1 KiB as JSON.
     dimensions: Mapping[str, str]
     build: str  # The version of the game, which a leaderboard can refuse.
+    run: str  # The ticket from `start_run`.
 
 
 class Details(BatchDetails, total=False):
@@ -158,12 +159,17 @@ class Place(Scored):
     name_error: str | None = None
     """The error code if `metadata.name` wasn't stored as the player's name."""
     levels: list[LevelPlace] = field(default_factory=list)
+    pending: bool = False
+    """The score waits for a verdict. `score` is then the submitted one, and `rank` the rank that it would get."""
+    run: str | None = None
+    """The ID of the pending run."""
 
     @classmethod
     def of(cls, row: Document) -> Self:
         return cls(
             scores(row), row["accepted"], row.get("replayed", False), row["rank"], row["previous_rank"], scores(row, "previous_score"),
-            [WindowPlace.of(window) for window in row["windows"]], row.get("name_error"), list(map(LevelPlace.of, row.get("levels", []))))
+            [WindowPlace.of(window) for window in row["windows"]], row.get("name_error"), list(map(LevelPlace.of, row.get("levels", []))),
+            row.get("pending", False), row.get("run"))
 
 
 @dataclass(frozen=True)

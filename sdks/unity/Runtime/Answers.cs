@@ -46,7 +46,7 @@ namespace Laurel
     /// <summary>The user's entry in one ranking after a submission.</summary>
     public abstract class Standing
     {
-        /// <summary>False if the entry was as good or better.</summary>
+        /// <summary>False if the entry was as good or better, or if the score is pending.</summary>
         public readonly bool Accepted;
         public readonly long? Rank, PreviousRank;
         public readonly IReadOnlyList<Score> Scores;
@@ -65,6 +65,10 @@ namespace Laurel
         public Score Score => Scores[0];
         /// <summary>Whether an earlier try had entered the score.</summary>
         public readonly bool Replayed;
+        /// <summary>The score waits for a verdict. Score is then the submitted one, and Rank the rank that it would get.</summary>
+        public readonly bool Pending;
+        /// <summary>The ID of the pending run.</summary>
+        public readonly string Run;
         /// <summary>The error code if metadata.name wasn't stored as the player's name.</summary>
         public readonly string NameError;
         public readonly IReadOnlyList<Score> PreviousScores;
@@ -75,6 +79,8 @@ namespace Laurel
         internal Place(object json) : base(json)
         {
             Replayed = json.Flag("replayed");
+            Pending = json.Flag("pending");
+            Run = json.Text("run");
             NameError = json.Text("name_error");
             PreviousScores = json.Scores("previous_score");
             Windows = json.List("windows", window => new WindowPlace(window));

@@ -18,6 +18,8 @@ namespace Laurel
         public string Build;
         /// <summary>Up to 1 MiB, such as a ghost. Not in batches.</summary>
         public byte[] Attachment;
+        /// <summary>The ticket from StartRunAsync.</summary>
+        public string Run;
         /// <summary>The idempotency key. By default, and in the queue, a random one.</summary>
         public string Key;
     }
@@ -86,10 +88,13 @@ namespace Laurel
         }
 
         /// <summary>Null if the user has no entry, or the entry has no attachment.</summary>
-        public async Task<byte[]> AttachmentAsync(string user, Ranking ranking = null, CancellationToken cancel = default(CancellationToken))
+        public Task<byte[]> AttachmentAsync(string user, Ranking ranking = null, CancellationToken cancel = default(CancellationToken)) =>
+            DownloadAsync($"entries/{Segment(user)}/attachment", Selection(ranking), cancel);
+
+        async Task<byte[]> DownloadAsync(string route, string query, CancellationToken cancel)
         {
             object answer;
-            try { answer = await CallAsync("GET", $"entries/{Segment(user)}/attachment", Selection(ranking), cancel); }
+            try { answer = await CallAsync("GET", route, query, cancel); }
             catch (LaurelException error)
             {
                 if (error.Code == "unknown_user" || error.Code == "attachment_not_found") return null;
@@ -226,6 +231,7 @@ namespace Laurel
                 ["build"] = details?.Build,
             };
             if (details?.Attachment != null) body["attachment"] = Convert.ToBase64String(details.Attachment);
+            if (details?.Run != null) body["run"] = details.Run;
             return body;
         }
     }

@@ -307,12 +307,13 @@ namespace Laurel
                 if ((item = Read(name)) == null) return;
                 if (item.SentAt == 0) store.Write(name, $"{Request.Now}\n{item.Body}");
             }
+            var mayOmitAttachment = item.Submission.Get("attachment") != null && !IsRun(item, Notes("verified"));
             Place place = null;
             LaurelException refusal = null;
             try { place = await SendAsync(item, cancel); }
             catch (LaurelException error)
             {
-                if (!error.IsFinal && !error.IsHold && !(error.IsAboutSize && item.Submission.Get("attachment") != null)) throw;
+                if (!error.IsFinal && !error.IsHold && !(error.IsAboutSize && mayOmitAttachment)) throw;
                 refusal = error;
             }
             if (refusal == null)
@@ -320,7 +321,7 @@ namespace Laurel
                 Note("missing", item.Leaderboard, null);
                 options.OnSent?.Invoke(item, place);
             }
-            else if (refusal.IsAboutSize && item.Submission != null && item.Submission.Remove("attachment"))
+            else if (refusal.IsAboutSize && mayOmitAttachment && item.Submission.Remove("attachment"))
             {
                 await ResendAsync(item, item.SentAt, cancel, item.Body);
                 return;
@@ -366,12 +367,16 @@ namespace Laurel
             {
                 var answer = await session.RequestAsync(new Request("GET", "/v1/leaderboards/" + Leaderboard.Segment(id)), 0, cancel);
                 Note("columns", id, answer.Get("columns"));
+                Note("verified", id, answer.Get("runs").Get("verify"));
             }
             catch (LaurelException error)
             {
                 if (!error.IsFinal && error.Code != "missing_scope" && error.Code != "shard_corrupted") throw;
             }
         }
+
+        /// <summary>A run is worthless without its recording, and the better one that would replace it may be rejected.</summary>
+        static bool IsRun(Queued item, object verified) => item != null && (item.Submission.Get("run") ?? verified.Get(item.Leaderboard ?? "")) != null;
 
         /// <summary>Whether a missing leaderboard may still be undeleted.</summary>
         bool MayReturn(string id)
@@ -385,7 +390,8 @@ namespace Laurel
         string MakeRoom(List<string> names, Queued added)
         {
             var error = new LaurelException("queue_full", $"{CountMax} scores are waiting.");
-            var spare = QueuedScore.FindSpare(names.Select(Read).Concat(new[] { added }), Notes("columns"));
+            var verified = Notes("verified");
+            var spare = QueuedScore.FindSpare(names.Select(Read).Concat(new[] { added }).Where(item => !IsRun(item, verified)), Notes("columns"));
             if (spare == null) throw error;
             options.OnRefused(spare, error);
             if (spare != added) store.Remove(spare.Name);
@@ -393,7 +399,7 @@ namespace Laurel
             return spare.Name;
         }
 
-        /// <summary>For each leaderboard, "columns" has its columns, and "missing" the time since which it has been missing.</summary>
+        /// <summary>For each leaderboard, "columns" has its columns, "verified" its verifier, and "missing" the time since which it has been missing.</summary>
         Dictionary<string, object> Notes(string name)
         {
             lock (gate) return Fields.Parse(store.Read(name) ?? "{}") ?? new Dictionary<string, object>();

@@ -19,7 +19,7 @@ func _init(client: LaurelClient, leaderboard_id: String) -> void:
 
 ## Submits an int, a float, or an array with one for each column, and returns when it is durable.
 ## The details are "user", "at" (Unix seconds), "metadata", "dimensions", "build", "attachment"
-## (a PackedByteArray of up to 1 MiB) and the idempotency "key".
+## (a PackedByteArray of up to 1 MiB), "run" (a ticket) and the idempotency "key".
 func submit(score: Variant, details := {}) -> LaurelPlace:
 	var body := _client._submission(id, score, details)
 	var error := LaurelError._of_attachment(details.get("attachment"))
@@ -83,12 +83,41 @@ func live(query := {}) -> LaurelLive:
 
 ## The response's bytes are empty if there is no entry or no attachment.
 func attachment(user := "", query := {}) -> LaurelResponse:
-	var response := await _call("GET", "/entries/{user}/attachment", query, user)
-	if response.error == null and response.bytes.is_empty():
-		response.error = LaurelError._bad_answer()
-	elif response.error and response.error.code in ["unknown_user", "attachment_not_found"]:
-		response.error = null
-	return response
+	return await _download("/entries/{user}/attachment", query, user)
+
+
+## The details are "user" and "dimensions". To finish the run, submit its score with the same ones,
+## and with the ticket as "run".
+func start_run(details := {}) -> LaurelRun.Ticket:
+	var body := details if details.get("user") else details.merged({"user": _client.user}, true)
+	var response := LaurelResponse._failed(LaurelError._not_signed_in())
+	if body.user:
+		response = await _post_with_retries("/runs", body)
+	return response._as(LaurelRun.Ticket, "ticket")
+
+
+## The runs of the query's "user", oldest first, or without a player all that wait for a verdict.
+## The query can also have "state", "limit" and "cursor".
+func runs(query := {}) -> LaurelRun.List:
+	var response := await _call("GET", "/runs", query.merged({"user": _client.user}))
+	return response._as(LaurelRun.List, "runs")
+
+
+## A player reads only their own runs, and a key needs the admin scope.
+func run(run_id: String) -> LaurelRun:
+	return (await _call("GET", "/runs/" + _Wire.segment(run_id), {}))._as(LaurelRun, "state")
+
+
+## The response's bytes are empty if the run has no attachment.
+func run_attachment(run_id: String) -> LaurelResponse:
+	return await _download("/runs/%s/attachment" % _Wire.segment(run_id), {})
+
+
+## The verdict is accept, reject or review. The player can read the reason. Needs the admin scope.
+func decide_run(run_id: String, verdict: String, reason := "") -> LaurelRun:
+	var body := {"verdict": verdict, "reason": reason} if reason else {"verdict": verdict}
+	var response := await _post_with_retries("/runs/%s/verdict" % _Wire.segment(run_id), body)
+	return response._as(LaurelRun, "state")
 
 
 func describe() -> LaurelDefinition:
@@ -192,6 +221,19 @@ func _page_path(query: Dictionary) -> String:
 		return _path(route + _Wire.segment(user), rest) if user else ""
 	# Unlike a stream, top has "me" only for a named user.
 	return _path("/top", rest.merged({"user": user}, true))
+
+
+func _download(route: String, query: Dictionary, user := "") -> LaurelResponse:
+	var response := await _call("GET", route, query, user)
+	if response.error == null and response.bytes.is_empty():
+		response.error = LaurelError._bad_answer()
+	elif response.error and response.error.code in ["unknown_user", "attachment_not_found"]:
+		response.error = null
+	return response
+
+
+func _post_with_retries(route: String, body: Dictionary) -> LaurelResponse:
+	return await _client.request("POST", _path(route, {}), body, {"idempotency-key": _Wire.random_key()})
 
 
 func _call(method: String, route: String, query: Dictionary, user := "") -> LaurelResponse:

@@ -9,6 +9,7 @@ signal entry_activated(entry: LaurelEntry)
 
 enum ViewTab { TOP, AROUND_ME, FRIENDS }
 
+const _RunNotice := preload("internal/run_notice.gd")
 const _OVERALL := "overall"
 const _ANY := "any"
 
@@ -34,6 +35,7 @@ const _ANY := "any"
 var _live: LaurelLive
 var _needs_definition := false
 var _has_standings := false
+var _is_verified := false
 # Tells responses for an earlier refresh apart.
 var _refreshes := 0
 
@@ -43,6 +45,7 @@ var _refreshes := 0
 # Made here, so that a game's own copy of the scene needn't have them.
 @onready var _level_picker := OptionButton.new()
 @onready var _tab_bar := TabBar.new()
+@onready var _run_notice := _RunNotice.new()
 
 
 func _ready() -> void:
@@ -99,6 +102,7 @@ func _add_controls() -> void:
 	_level_picker.text_overrun_behavior = TextServer.OVERRUN_TRIM_ELLIPSIS
 	_title.add_sibling(_level_picker)
 	_level_picker.add_sibling(_tab_bar)
+	_status.add_sibling(_run_notice)
 	_tab_bar.tab_changed.connect(_on_tab_picked)
 	_level_picker.item_selected.connect(_on_level_picked)
 
@@ -128,12 +132,14 @@ func _stop_watching() -> void:
 	_refreshes += 1
 	if _live:
 		_live.stop()
+		_run_notice.stop()
 	_live = null
 
 
 func _watch() -> void:
 	if _live:
 		_live.stop()
+		_run_notice.stop()
 	_table.clear()
 	_table.columns = 4 if "standings" in ranking() else 3
 	_table.set_column_expand(_table.columns - 1, false)
@@ -171,6 +177,9 @@ func _show_page(page: LaurelPage) -> void:
 		_status.text = "You have no score here yet."
 	elif _shown_tab() == ViewTab.FRIENDS and page.total == (1 if me else 0):
 		_status.text = "No friend has a score here yet."
+	if _is_verified and client._account.acting_user():
+		var own_scores := page.me.scores if page.me else []
+		_run_notice.follow(client.leaderboard(leaderboard), ranking().get("dimension", ""), own_scores)
 	if _needs_definition:
 		_load_definition(_refreshes)
 
@@ -217,6 +226,7 @@ func _load_definition(turn: int) -> void:
 		_title.text = definition.title
 	var rule: Variant = definition.json.get("standings")
 	_has_standings = rule is Dictionary
+	_is_verified = definition._verifier() != null
 	if _live == null or definition.error == null:
 		_watch()
 	var is_run := func(each: Variant) -> bool: return each is Dictionary and each.get("of") == "run"

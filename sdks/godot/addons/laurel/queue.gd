@@ -256,7 +256,7 @@ func _settle(item: Item, place: LaurelPlace, reached: Dictionary) -> LaurelError
 	if error == null:
 		_note("missing", id, null)
 		sent.emit(item, place)
-	elif error._is_about_size() and item.submission.erase("attachment"):
+	elif error._is_about_size() and not _is_run(item, _notes("verified")) and item.submission.erase("attachment"):
 		_whole = item._body
 		return _write(item) if _read(item._name) else null
 	elif error._is_hold() and (error.code != "unknown_leaderboard" or _may_return(id)):
@@ -284,6 +284,11 @@ func _settle(item: Item, place: LaurelPlace, reached: Dictionary) -> LaurelError
 	return _client._store.remove(item._name)
 
 
+# A run is worthless without its recording, and the better one that would replace it may be rejected.
+func _is_run(item: Item, verified: Dictionary) -> bool:
+	return item.submission.get("run") or verified.get(item.submission.get("leaderboard"))
+
+
 func _is_about_age(problem: Dictionary) -> bool:
 	return str(problem.get("field")).ends_with("age_ms")
 
@@ -299,6 +304,7 @@ func _describe(id: String) -> LaurelError:
 	var info := await _client.leaderboard(id).describe()
 	if info.error == null:
 		_note("columns", id, info.json.get("columns"))
+		_note("verified", id, info._verifier())
 	elif not info.error._is_final() and info.error.code not in ["missing_scope", "shard_corrupted"]:
 		return info.error
 	return null
@@ -315,8 +321,9 @@ func _may_return(id: String) -> bool:
 func _replace_spare(names: PackedStringArray, added: Item) -> LaurelError:
 	var full := LaurelError.new("queue_full", "%d scores are waiting." % COUNT_MAX)
 	var scores := _Spare.new(_notes("columns"))
+	var verified := _notes("verified")
 	for item: Item in Array(names).map(_read) + [added]:
-		if item:
+		if item and not _is_run(item, verified):
 			scores.add(item._name, item.submission, item._sent_at != 0)
 	var file := scores.find()
 	var error := _write(added) if file else full
@@ -343,7 +350,8 @@ func _warn_unless_connected(report: Signal, error: LaurelError) -> void:
 		push_warning("A score in Laurel's queue is %s: %s" % [report.get_name(), error])
 
 
-# For each leaderboard, "columns" has its columns, and "missing" the time since which it has been missing.
+# For each leaderboard, "columns" has its columns, "verified" its verifier, and "missing" the time
+# since which it has been missing.
 func _notes(file: String) -> Dictionary:
 	return _Wire.parse_object(_client._store.read(file).value)
 

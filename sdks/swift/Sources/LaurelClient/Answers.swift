@@ -87,8 +87,12 @@ public struct Place: Sendable, Hashable {
         }
     }
 
-    /// False if the entry was as good or better.
+    /// False if the entry was as good or better, or if the score is pending.
     public let accepted: Bool
+    /// The score waits for a verdict. `score` is then the submitted one, and `rank` the rank that it would get.
+    public let isPending: Bool
+    /// The ID of the pending run.
+    public let run: String?
     /// Whether an earlier try had entered the score.
     public let replayed: Bool
     /// The error code if `metadata.name` wasn't stored as the player's name.
@@ -104,6 +108,8 @@ public struct Place: Sendable, Hashable {
 
     init(_ json: JSON) throws {
         accepted = json["accepted"] == true
+        isPending = json["pending"] == true
+        run = json["run"].string
         replayed = json["replayed"] == true
         nameError = json["name_error"].string
         rank = json["rank"].int

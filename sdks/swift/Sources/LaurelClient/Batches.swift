@@ -6,9 +6,9 @@ public struct ScoreUpdate: Sendable, Hashable {
 
     public init(
         leaderboard: String, user: String, scores: [Score], at: Date? = nil, metadata: [String: JSON]? = nil,
-        dimensions: [String: String] = [:], build: String? = nil
+        dimensions: [String: String] = [:], build: String? = nil, run: String? = nil
     ) {
-        json = submission(leaderboard, user, scores, at, metadata, dimensions, build, nil)
+        json = submission(leaderboard, user, scores, at, metadata, dimensions, build, nil, run)
     }
 }
 

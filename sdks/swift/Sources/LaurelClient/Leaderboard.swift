@@ -45,24 +45,27 @@ public struct Leaderboard: Sendable {
     ///   - at: when the score was reached; by default now
     ///   - build: the version of the game, which a leaderboard can refuse
     ///   - attachment: up to 1 MiB, such as a ghost
+    ///   - run: the ticket from `startRun`
     ///   - key: the idempotency key; by default a random one
     @discardableResult
     public func submit(
         user: String, score: some Numeric & LosslessStringConvertible, at: Date? = nil, metadata: [String: JSON]? = nil,
-        dimensions: [String: String] = [:], build: String? = nil, attachment: Data? = nil, key: String? = nil
+        dimensions: [String: String] = [:], build: String? = nil, attachment: Data? = nil, run: String? = nil,
+        key: String? = nil
     ) async throws -> Place {
         try await session.submit(
-            submission(id, user, [score], at, metadata, dimensions, build, attachment).text(), key: key)
+            submission(id, user, [score], at, metadata, dimensions, build, attachment, run).text(), key: key)
     }
 
     /// The same with a score for each column.
     @discardableResult
     public func submit(
         user: String, scores: [Score], at: Date? = nil, metadata: [String: JSON]? = nil,
-        dimensions: [String: String] = [:], build: String? = nil, attachment: Data? = nil, key: String? = nil
+        dimensions: [String: String] = [:], build: String? = nil, attachment: Data? = nil, run: String? = nil,
+        key: String? = nil
     ) async throws -> Place {
         try await session.submit(
-            submission(id, user, scores, at, metadata, dimensions, build, attachment).text(), key: key)
+            submission(id, user, scores, at, metadata, dimensions, build, attachment, run).text(), key: key)
     }
 
     /// - Parameter user: whose entry is `me`
@@ -90,8 +93,12 @@ public struct Leaderboard: Sendable {
 
     /// Nil if the user has no entry, or the entry has no attachment.
     public func attachment(user: String, in ranking: Ranking = Ranking()) async throws -> Data? {
+        try await download("entries/\(segment(user))/attachment", ranking.selection)
+    }
+
+    func download(_ route: String, _ query: Query) async throws -> Data? {
         do {
-            let json = try await read("entries/\(segment(user))/attachment", ranking.selection)
+            let json = try await read(route, query)
             return try required(json.string.flatMap { Data(base64Encoded: $0) }) as Data
         } catch let error as LaurelError where ["unknown_user", "attachment_not_found"].contains(error.code) {
             return nil
@@ -174,7 +181,8 @@ func queryString(_ query: Query) -> String {
 
 func submission(
     _ leaderboard: String, _ user: String?, _ scores: [some CustomStringConvertible], _ at: Date?,
-    _ metadata: [String: JSON]?, _ dimensions: [String: String], _ build: String?, _ attachment: Data?
+    _ metadata: [String: JSON]?, _ dimensions: [String: String], _ build: String?, _ attachment: Data?,
+    _ run: String?
 ) -> JSON {
     var body: [String: JSON] = [
         "leaderboard": .string(leaderboard), "user": user.map(JSON.string) ?? .null,
@@ -184,6 +192,7 @@ func submission(
     body["at"] = at.map { .string(Date.ISO8601FormatStyle(includingFractionalSeconds: true).format($0 + 0.0001)) }
     body["metadata"] = metadata.map(JSON.object)
     body["dimensions"] = dimensions.isEmpty ? nil : .object(dimensions.mapValues(JSON.string))
+    body["run"] = run.map(JSON.string)
     body["build"] = build.map(JSON.string)
     body["attachment"] = attachment.map { .string($0.base64EncodedString()) }
     return .object(body)

@@ -77,10 +77,10 @@ public actor ScoreQueue {
         to leaderboard: String, user: String? = nil, score: some Numeric & LosslessStringConvertible & Sendable,
         at: Date? = nil,
         metadata: [String: JSON]? = nil, dimensions: [String: String] = [:], build: String? = nil,
-        attachment: Data? = nil
+        attachment: Data? = nil, run: String? = nil
     ) throws -> String {
         try checkSize(of: attachment)
-        let json = submission(leaderboard, user, [score], at ?? .now, metadata, dimensions, build, attachment)
+        let json = submission(leaderboard, user, [score], at ?? .now, metadata, dimensions, build, attachment, run)
         return try add(json, sendsAge: at == nil)
     }
 
@@ -88,10 +88,10 @@ public actor ScoreQueue {
     @discardableResult
     public func submit(
         to leaderboard: String, user: String? = nil, scores: [Score], at: Date? = nil, metadata: [String: JSON]? = nil,
-        dimensions: [String: String] = [:], build: String? = nil, attachment: Data? = nil
+        dimensions: [String: String] = [:], build: String? = nil, attachment: Data? = nil, run: String? = nil
     ) throws -> String {
         try checkSize(of: attachment)
-        let json = submission(leaderboard, user, scores, at ?? .now, metadata, dimensions, build, attachment)
+        let json = submission(leaderboard, user, scores, at ?? .now, metadata, dimensions, build, attachment, run)
         return try add(json, sendsAge: at == nil)
     }
 
@@ -266,10 +266,12 @@ public actor ScoreQueue {
         if record.sentAt == nil {
             try store.write(name, "\(Int64(Date.now.timeIntervalSince1970 * 1000))\n" + record.body)
         }
+        let submitted = record.item.submission
+        let mayOmitAttachment = try submitted["attachment"] != .null && !isRun(submitted, notes("verified"))
         let place: Place
         do {
             place = try await send(record)
-        } catch let error as LaurelError where error.isAboutSize && record.item.submission["attachment"] != .null {
+        } catch let error as LaurelError where error.isAboutSize && mayOmitAttachment {
             guard try read(name) != nil else { return }
             try rewrite(name, record.item.submission.setting("attachment", nil), sentAt: record.sentAt)
             return try await settle(name, whole: record.item.submission)
@@ -304,9 +306,15 @@ public actor ScoreQueue {
         do {
             let definition = try await session.request(Request("GET", "/v1/leaderboards/\(segment(id))"))
             try note("columns", id, definition["columns"])
+            try note("verified", id, definition["runs"].object?["verify"])
         } catch let error as LaurelError {
             guard error.isFinal || ["missing_scope", "shard_corrupted"].contains(error.code) else { throw error }
         }
+    }
+
+    /// A run is worthless without its recording, and the better one that would replace it may be rejected.
+    private nonisolated func isRun(_ submission: JSON, _ verified: JSON) -> Bool {
+        submission["run"] != .null || verified[submission["leaderboard"].string ?? ""] != .null
     }
 
     /// Whether a missing leaderboard may still be undeleted.
@@ -320,10 +328,14 @@ public actor ScoreQueue {
     /// Drops a score, which may be the new one, and returns its name.
     private func makeRoom(among names: [String], for new: String, _ submission: JSON) throws -> String {
         let (error, known) = (LaurelError("queue_full", "\(Self.countMax) scores are waiting."), try notes("columns"))
-        var scores = try names.compactMap { name in
-            try read(name).flatMap { QueuedScore(name, $0.item.submission, isSent: $0.sentAt != nil, known: known) }
+        let verified = try notes("verified")
+        func comparable(_ name: String, _ submission: JSON, isSent: Bool) -> QueuedScore? {
+            isRun(submission, verified) ? nil : QueuedScore(name, submission, isSent: isSent, known: known)
         }
-        if let score = QueuedScore(new, submission, isSent: false, known: known) { scores.append(score) }
+        var scores = try names.compactMap { name in
+            try read(name).flatMap { comparable(name, $0.item.submission, isSent: $0.sentAt != nil) }
+        }
+        if let score = comparable(new, submission, isSent: false) { scores.append(score) }
         guard let name = QueuedScore.spare(among: scores) else { throw error }
         if name == new {
             try options.onRefused(Item(key: String(new.dropFirst(11)), submission: submission), error)
@@ -335,7 +347,7 @@ public actor ScoreQueue {
         return name
     }
 
-    /// For each leaderboard, `columns` has its columns, and `missing` the time since which it has been missing.
+    /// For each leaderboard, `columns` has its columns, `verified` its verifier, and `missing` when it went missing.
     private func notes(_ name: String) throws -> JSON { JSON(parsing: Data((try store.read(name) ?? "").utf8)) }
 
     private func note(_ name: String, _ id: String, _ value: JSON?) throws {

@@ -1,6 +1,8 @@
 extends Node
 ## Requests by the rules of docs/reference/sdks.md: timeouts, retries, signatures and streams.
 
+## A submitted score waits for a verdict. No stream reports that.
+signal score_pending
 signal _frame
 
 const Account := preload("account.gd")
@@ -106,6 +108,10 @@ func send(request: Request) -> LaurelResponse:
 		if not again or count + 1 == tries or clock() + pause >= end or _is_dropped(request):
 			break
 		await _sleep(pause)
+	if request.path == "/v1/scores/update":
+		var places: Array = response.json.get("results", [response.json])
+		if places.any(func(place: Dictionary) -> bool: return place.get("pending", false)):
+			score_pending.emit()
 	return response
 
 

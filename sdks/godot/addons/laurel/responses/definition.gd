@@ -16,3 +16,8 @@ class Column:
 	var operator: String
 	var format: String
 	var unit: String
+
+
+# Null if scores need no verdict.
+func _verifier() -> Variant:
+	return json.runs.get("verify") if json.get("runs") is Dictionary else null

@@ -2,8 +2,12 @@ class_name LaurelPlace
 extends LaurelScored
 ## The player's entry after a submission. A rank of 0 means no entry.
 
-## False if the entry was as good or better.
+## False if the entry was as good or better, or if the score is pending.
 var accepted: bool
+## The score waits for a verdict. The rank is then the one that it would get.
+var pending: bool
+## The ID of the pending run.
+var run: String
 ## Whether an earlier attempt had recorded the score.
 var replayed: bool
 ## The error code if metadata.name wasn't stored as the player's name.

@@ -1,0 +1,74 @@
+import * as social from './social.js'
+import { Abortable, OnError, Options, Paged, Queue, QueueOptions, Score } from './social.js'
+
+export * from './social.js'
+
+declare const Social: new () => Omit<social.Laurel, 'queue' | 'leaderboard'>
+
+export class Laurel<Given extends Options = Options> extends Social {
+  constructor(options: Given)
+  readonly queue: Given extends { queue: QueueOptions } ? Queue : Queue | undefined
+  leaderboard(id: string): Leaderboard
+}
+
+/** A player's token reads only that player's runs. A key needs the `admin` scope to read or decide them. */
+export interface Leaderboard extends social.Leaderboard {
+  /** To finish the run, submit its score with the ticket as `run`, and with the same `dimensions`. */
+  startRun(user: string, options?: Abortable & { dimensions?: Record<string, string> }): Promise<RunTicket>
+  /** Oldest first. By default those that wait for a verdict, or with `user` all of that player's. */
+  runs(query?: RunQuery): Promise<Paged & { runs: RecordedRun[] }>
+  run(id: string, options?: Abortable): Promise<RecordedRun>
+  /** Null if the run has no attachment. */
+  runAttachment(id: string, options?: Abortable): Promise<Uint8Array | null>
+  /** The player can read the reason. Contradicting a final verdict fails with `run_decided`. */
+  decideRun(id: string, verdict: RunVerdict, reason?: string, options?: Abortable): Promise<RecordedRun>
+  /**
+   * Reads all of a player's runs now, whenever a score of this client becomes pending, and at growing intervals while one waits.
+   * Returns a function that stops. An error that ends it goes to `onError`, by default `console.warn`.
+   */
+  liveRuns(user: string, onRuns: (runs: RecordedRun[]) => void, onError?: OnError): () => void
+}
+
+export type RunVerdict = 'accept' | 'reject' | 'review'
+/** A `pending` run waits for your server, and one in `review` for a moderator. */
+export type RunState = 'unverified' | 'pending' | 'review' | 'accepted' | 'rejected' | 'expired'
+
+export interface RunQuery extends Abortable {
+  user?: string
+  state?: RunState
+  /** 1 to 100. */
+  limit?: number
+  cursor?: string | null
+}
+
+export interface RunTicket {
+  id: string
+  ticket: string
+  /** 32 hex digits. */
+  seed: string
+  expiresAt: string
+}
+
+export interface RecordedRun {
+  id: string
+  leaderboard: string
+  user: string
+  state: RunState
+  /** The score was entered before it had a verdict. */
+  ranked: boolean
+  score: Score
+  scores: Score[]
+  display?: string
+  /** Absent without a ticket, like `startedAt`. */
+  seed?: string
+  startedAt?: string
+  at: string
+  dimensions: Record<string, string>
+  metadata?: Record<string, unknown>
+  build?: string
+  attachmentBytes?: number
+  /** When it stops waiting. */
+  expiresAt?: string
+  reason?: string
+  decidedAt?: string
+}

@@ -1,0 +1,136 @@
+/*! Apache-2.0 */
+// The full client. It adds verified runs to social.js.
+import * as core from './laurel.js'
+import * as social from './social.js'
+
+export { LaurelError, browserStore, playerToken } from './social.js'
+
+/** @typedef {import('./runs.js').RecordedRun} RecordedRun */
+/** @typedef {Record<string, any>} Fields */
+/** @typedef {Set<{restart: () => void, stop: () => void}>} Watchers */
+
+// Left out of the public types.
+const internals = /** @type {any} */ ({ ...core, ...social })
+const { LaurelError, convert, isPassing, randomKey, search, segment } = internals
+
+export class Laurel extends internals.Laurel {
+  /** @type {Watchers} */
+  #watchers = new Set()
+
+  /** @param {string} id */
+  leaderboard(id) {
+    return new Leaderboard(this, id, this.#watchers)
+  }
+
+  /** @param {string} method @param {string} path @param {unknown} [body] @param {Fields} [options] */
+  async request(method, path, body, options) {
+    const answer = await super.request(method, path, body, options)
+    // No stream reports a pending score, but single, batched and queued ones all pass here.
+    if (path === '/v1/scores/update' && [answer?.results ?? answer].flat().some(each => each?.pending)) {
+      for (const watcher of this.#watchers) watcher.restart()
+    }
+    return answer
+  }
+
+  close() {
+    for (const watcher of this.#watchers) watcher.stop()
+    super.close()
+  }
+}
+
+class Leaderboard extends internals.Leaderboard {
+  #laurel
+  #watchers
+
+  /** @param {Laurel} laurel @param {string} id @param {Watchers} watchers */
+  constructor(laurel, id, watchers) {
+    super(laurel, id)
+    this.#laurel = laurel
+    this.#watchers = watchers
+  }
+
+  /** @param {string} user @param {Fields} options */
+  async startRun(user, { dimensions, signal } = {}) {
+    return convert(await this.#call('', 'ticket', { signal }, { user, dimensions }))
+  }
+
+  /** @param {Fields} query */
+  async runs({ signal, ...query } = {}) {
+    const { runs, next } = await this.#call(`?${search(query)}`, 'runs', { signal })
+    return { runs: runs.map(runOf), nextCursor: next }
+  }
+
+  /** @param {string} id */
+  async run(id, options = {}) {
+    return runOf(await this.#call(`/${segment(id)}`, 'state', options))
+  }
+
+  /** @param {string} id */
+  async runAttachment(id, options = {}) {
+    const json = await this.#call(`/${segment(id)}/attachment`, 'attachment', options)
+      .catch(error => (error.code === 'attachment_not_found' ? null : Promise.reject(error)))
+    return json && Uint8Array.from(atob(json.attachment), letter => letter.charCodeAt(0))
+  }
+
+  /** @param {string} id @param {string} verdict @param {string} [reason] */
+  async decideRun(id, verdict, reason, options = {}) {
+    return runOf(await this.#call(`/${segment(id)}/verdict`, 'state', options, { verdict, reason }))
+  }
+
+  /** @param {string} user @param {(runs: RecordedRun[]) => void} onRuns @param {(error: any) => void} onError */
+  liveRuns(user, onRuns, onError = console.warn) {
+    let work = new AbortController()
+    const read = async (pauseMs = 1000) => {
+      work.abort()
+      const { signal } = (work = new AbortController())
+      let retryAfter = 0
+      try {
+        const runs = await this.#allRuns(user, signal)
+        if (signal.aborted) return
+        onRuns(runs)
+        if (signal.aborted || !runs.some(run => run.state === 'pending' || run.state === 'review')) return
+      } catch (/** @type {any} */ error) {
+        if (signal.aborted) return
+        if (!isPassing(error) && error.code !== 'bad_answer') {
+          stop()
+          return onError(error)
+        }
+        retryAfter = error.retryAfter ?? 0
+      }
+      // A server decides within seconds, but a moderator may take days.
+      const poll = () => {
+        if (globalThis.document?.hidden) timer = setTimeout(poll, 1000)
+        else read(Math.min(2 * pauseMs, 60_000))
+      }
+      let timer = setTimeout(poll, pauseMs + 1000 * retryAfter)
+      signal.onabort = () => clearTimeout(timer)
+    }
+    const stop = () => {
+      work.abort()
+      this.#watchers.delete(watcher)
+    }
+    const watcher = { restart: read, stop }
+    this.#watchers.add(watcher)
+    read()
+    return stop
+  }
+
+  /** @param {string} user @param {AbortSignal} signal @param {string} [cursor] @returns {Promise<RecordedRun[]>} */
+  async #allRuns(user, signal, cursor) {
+    const { runs, nextCursor } = await this.runs({ user, limit: 100, cursor, signal })
+    return nextCursor ? [...runs, ...(await this.#allRuns(user, signal, nextCursor))] : runs
+  }
+
+  // A key allows retries, which are safe for tickets and verdicts. The required field tells Laurel's JSON from a proxy's.
+  /** @param {string} route @param {string} required @param {Fields} options @param {Fields} [body] */
+  async #call(route, required, { signal }, body) {
+    const path = `/v1/leaderboards/${segment(this.id)}/runs${route}`
+    const json = await this.#laurel.request(body ? 'POST' : 'GET', path, body, { signal, key: body && randomKey() })
+    if (!json?.[required]) throw new LaurelError('bad_answer', "The answer isn't from Laurel.")
+    return json
+  }
+}
+
+// The names of dimensions are the game's own.
+/** @param {Fields} json */
+const runOf = ({ dimensions, ...rest }) => ({ ...convert(rest), dimensions: dimensions ?? {} })

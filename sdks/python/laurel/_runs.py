@@ -1,0 +1,68 @@
+"""Verified runs."""
+
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Literal, Self, TypedDict
+
+from ._values import Document, Scored, moment, scores
+
+RunState = Literal["unverified", "pending", "review", "accepted", "rejected", "expired"]
+RunVerdict = Literal["accept", "reject", "review"]
+
+
+class RunQuery(TypedDict, total=False):
+    user: str
+    state: RunState
+    limit: int  # 1 to 100.
+    cursor: str | None  # The `next_cursor` of the previous page.
+
+
+@dataclass(frozen=True)
+class RunTicket:
+    id: str
+    ticket: str
+    seed: str  # 32 hex digits.
+    expires_at: datetime
+
+    @classmethod
+    def of(cls, row: Document) -> Self:
+        return cls(row["id"], row["ticket"], row["seed"], datetime.fromisoformat(row["expires_at"]))
+
+
+@dataclass(frozen=True)
+class RecordedRun(Scored):
+    """A `pending` run waits for your server, and one in `review` for a moderator."""
+
+    id: str
+    user: str
+    state: RunState
+    ranked: bool  # The score was entered before it had a verdict.
+    at: datetime
+    dimensions: dict[str, str]
+    display: str | None
+    seed: str | None  # None without a ticket, like `started_at`.
+    metadata: Document | None
+    build: str | None
+    attachment_bytes: int | None
+    reason: str | None
+    started_at: datetime | None
+    expires_at: datetime | None  # When it stops waiting.
+    decided_at: datetime | None
+
+    @classmethod
+    def of(cls, row: Document) -> Self:
+        return cls(
+            scores(row), row["id"], row["user"], row["state"], row["ranked"], datetime.fromisoformat(row["at"]),
+            row.get("dimensions") or {}, row.get("display"), row.get("seed"), row.get("metadata"), row.get("build"),
+            row.get("attachment_bytes"), row.get("reason"), moment(row.get("started_at")), moment(row.get("expires_at")),
+            moment(row.get("decided_at")))
+
+
+@dataclass(frozen=True)
+class RunPage:
+    runs: list[RecordedRun]
+    next_cursor: str | None
+
+    @classmethod
+    def of(cls, page: Document) -> Self:
+        return cls(list(map(RecordedRun.of, page["runs"])), page["next"])

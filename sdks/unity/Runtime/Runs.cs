@@ -1,0 +1,124 @@
+using System;
+using System.Collections.Generic;
+using System.Linq;
+using System.Threading;
+using System.Threading.Tasks;
+
+namespace Laurel
+{
+    public sealed class RunTicket
+    {
+        public readonly string Id, Ticket;
+        /// <summary>32 hex digits.</summary>
+        public readonly string Seed;
+        public readonly DateTimeOffset ExpiresAt;
+
+        internal RunTicket(object json)
+        {
+            Id = json.Text("id");
+            Ticket = json.Text("ticket");
+            if (Ticket == null) throw LaurelException.BadAnswer(null);
+            Seed = json.Text("seed");
+            ExpiresAt = json.Time("expires_at").GetValueOrDefault();
+        }
+    }
+
+    // Review is first, so that a verdict that was never assigned accepts nothing.
+    public enum RunVerdict { Review, Accept, Reject }
+
+    public sealed class RecordedRun
+    {
+        public readonly string Id, User;
+        /// <summary>unverified, pending (waits for your server), review (waits for a moderator), accepted, rejected or expired.</summary>
+        public readonly string State;
+        /// <summary>The score was entered before it had a verdict.</summary>
+        public readonly bool Ranked;
+        public readonly IReadOnlyList<Score> Scores;
+        public Score Score => Scores[0];
+        /// <summary>Null without a ticket, like StartedAt.</summary>
+        public readonly string Seed;
+        public readonly string Display, Build, Reason;
+        public readonly DateTimeOffset At;
+        public readonly DateTimeOffset? StartedAt, DecidedAt;
+        /// <summary>When it stops waiting.</summary>
+        public readonly DateTimeOffset? ExpiresAt;
+        public readonly Dictionary<string, string> Dimensions;
+        public readonly Dictionary<string, object> Metadata;
+        public readonly long? AttachmentBytes;
+
+        internal RecordedRun(object json)
+        {
+            Id = json.Text("id");
+            User = json.Text("user");
+            State = json.Text("state");
+            if (State == null) throw LaurelException.BadAnswer(null);
+            Ranked = json.Flag("ranked");
+            Scores = json.Scores();
+            Seed = json.Text("seed");
+            Display = json.Text("display");
+            Build = json.Text("build");
+            Reason = json.Text("reason");
+            At = json.Time("at").GetValueOrDefault();
+            StartedAt = json.Time("started_at");
+            DecidedAt = json.Time("decided_at");
+            ExpiresAt = json.Time("expires_at");
+            var dimensions = json.Get("dimensions") as Dictionary<string, object> ?? new Dictionary<string, object>();
+            Dimensions = dimensions.ToDictionary(pair => pair.Key, pair => pair.Value as string);
+            Metadata = json.Get("metadata") as Dictionary<string, object>;
+            AttachmentBytes = json.Number("attachment_bytes");
+        }
+    }
+
+    public sealed class RunPage
+    {
+        public readonly IReadOnlyList<RecordedRun> Runs;
+        /// <summary>Null on the last page.</summary>
+        public readonly string NextCursor;
+
+        internal RunPage(object json)
+        {
+            Runs = json.List("runs", each => new RecordedRun(each));
+            NextCursor = json.Text("next");
+        }
+    }
+
+    public sealed partial class Leaderboard
+    {
+        /// <summary>To finish the run, submit its score with the ticket as Details.Run, and with the same dimensions.</summary>
+        public async Task<RunTicket> StartRunAsync(
+            string user, Dictionary<string, string> dimensions = null, CancellationToken cancel = default(CancellationToken))
+        {
+            var body = new Dictionary<string, object> { ["user"] = user };
+            if (dimensions != null) body["dimensions"] = dimensions;
+            return new RunTicket(await PostWithRetriesAsync("runs", body, cancel));
+        }
+
+        /// <summary>Oldest first. By default those that wait for a verdict, or with a user all of that player's.</summary>
+        public async Task<RunPage> RunsAsync(
+            string user = null, string state = null, int? limit = null, string cursor = null, CancellationToken cancel = default(CancellationToken)) =>
+            new RunPage(await CallAsync("GET", "runs", Pair("user", user) + Pair("state", state) + Pair("limit", limit) + Pair("cursor", cursor), cancel));
+
+        /// <summary>A player's token reads only that player's runs, and a key needs the admin scope.</summary>
+        public async Task<RecordedRun> RunAsync(string id, CancellationToken cancel = default(CancellationToken)) =>
+            new RecordedRun(await CallAsync("GET", "runs/" + Segment(id), "", cancel));
+
+        /// <summary>Null if the run has no attachment.</summary>
+        public Task<byte[]> RunAttachmentAsync(string id, CancellationToken cancel = default(CancellationToken)) =>
+            DownloadAsync($"runs/{Segment(id)}/attachment", "", cancel);
+
+        /// <summary>The player can read the reason. Needs the admin scope.</summary>
+        public async Task<RecordedRun> DecideRunAsync(
+            string id, RunVerdict verdict, string reason = null, CancellationToken cancel = default(CancellationToken))
+        {
+            var body = new Dictionary<string, object> { ["verdict"] = verdict.ToString().ToLowerInvariant() };
+            if (reason != null) body["reason"] = reason;
+            return new RecordedRun(await PostWithRetriesAsync($"runs/{Segment(id)}/verdict", body, cancel));
+        }
+
+        Task<object> PostWithRetriesAsync(string route, object body, CancellationToken cancel)
+        {
+            var headers = new Dictionary<string, string> { { "Idempotency-Key", Request.RandomKey() } };
+            return session.RequestAsync(new Request("POST", Path(route, ""), Json.Write(body), headers), 0, cancel);
+        }
+    }
+}

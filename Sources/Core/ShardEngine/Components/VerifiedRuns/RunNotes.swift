@@ -83,6 +83,7 @@ struct StoredRun: FieldCoded {
     fileprivate var indexKeys: [[UInt8]] {
         var keys = [RunNote.list(run.state, of: nil), RunNote.list(run.state, of: run.user)]
         if let dueAt { keys.append(RunNote.deadlines + RunNote.sortable(dueAt.milliseconds)) }
+        if run.state.isWaiting { keys.append(Note.waitingRuns(at: run.at) + lateSeasons) }
         if let queuedAt, run.state == .pending {
             keys.append(RunNote.pending + RunNote.sortable(queuedAt.milliseconds))
         }

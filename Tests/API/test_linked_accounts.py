@@ -45,7 +45,7 @@ WRITES = [
     ("POST /v1/players/{user}/sign-out", {"device": "first"}), ("DELETE /v1/users/{user}", None),
 ]
 # These show their player only in a second request, and have tests of their own.
-INDIRECT = {f"POST {BOARD}/replays", "POST /v1/players/{user}/transfer-codes", "POST /v1/players/{user}/links"}
+INDIRECT = {f"POST {BOARD}/replays", "POST /v1/players/{user}/transfer-codes", "POST /v1/players/{user}/links", f"POST {BOARD}/runs"}
 
 
 def mentions_user(node):
@@ -132,9 +132,14 @@ class LinkedAccounts(PlayerTest):
         self.do("PUT", f"/v1/players/{user}/blocked/foe")
         self.do("PUT", f"/v1/circles/{circle['id']}/members/{user}")
 
+        self.create("proofs", runs={"verify": {"by": "moderator"}})
+        ticket = self.node.on("proofs", "POST /runs", {"user": "_club:eve"})["ticket"]
+        self.assertTrue(self.submit("proofs", user, 1, run=ticket).get("pending"))
+
         for read in reads:
             with self.subTest(read):
                 request = f"{read}?{QUERIES.get(read[4:], '')}" + ("" if "{user}" in read else "&user={user}")
+                request = request.replace("{id}/runs", "proofs/runs")
                 by_login, by_guest, by_other = (self.send(request, user=each, **values) for each in ("%5Fclub:eve", user, "_club:none"))
                 if read.endswith("{user}/export"):
                     self.assertEqual(by_login[1][0].pop("linked_to"), user)

@@ -23,13 +23,14 @@ EXPORTED = {
     "Results": "result place", "Reviews history_reviews": "review",
     "Attachments Drafts DimensionValues LargeSnapshots OverallStandings": "entry",
     "Profiles": "profile", "PlayerAccounts": "link block", "Trash history_rules": "leaderboard", "api_keys": "key",
-    "Follows": "following", "Circles": "circle", "Levels": "level",
+    "Follows": "following", "Circles": "circle", "Levels": "level", "VerifiedRuns": "run",
     "history_events": "event unranked_score", "history_endpoints": "webhook",
     "history_deliveries history_attempts": "delivery", "history_days history_visits": "daily_players retention",
     "usage_counters billing_days billing_key_days": "usage"}
 OMITTED = {
     "CrossShardTransactions AtomicSubmissions IdempotencyKeys Uploads Exports history_replays": "Requests in progress, and their retries.",
     "Tombstones ErasureLog ErasureFences history_erasures": "Markers of data that is gone.",
+    "RunTickets": "Signing secrets, and markers of used tickets.",
     "Inboxes": "Marks of what each player has read, and of former records.",
     "history_backlogs history_backlog_notes history_delivered": "The progress of the feed and of webhooks.",
     "history_spans history_spreads found_anomalies": "Charts and alerts that are derived from the scores.",
@@ -98,6 +99,9 @@ class OnOneNode(DataTest):
         for board in ("ghosts", "old"):
             self.ask("POST", "/v1/leaderboards", {"id": board})
             self.submit(board, "ann", 5, attachment="Z2hvc3Q=")
+        self.ask("POST", "/v1/leaderboards", {"id": "proofs", "runs": {"verify": {"by": "moderator"}}})
+        ticket = self.ask("POST", "/v1/leaderboards/proofs/runs", {"user": "ann"})["ticket"]
+        self.submit("proofs", "ann", 3, run=ticket, attachment="cHJvb2Y=")
         self.submit("ghosts", "ann", 1)
         self.submit("ghosts", "struck", 7)
         events = eventually(lambda: self.ask("GET", "/v1/events?user=struck&type=score.changed")["events"])
@@ -120,7 +124,7 @@ class OnOneNode(DataTest):
         self.ask("PATCH", "/admin/v1/projects/game/settings", {"submit_secret": "s3cr3t" * 8})
         hook = self.ask("POST", "/admin/v1/projects/game/endpoints", {"url": f"http://127.0.0.1:{self.ports['http']}/hook"})
         self.ask("POST", f"/admin/v1/projects/game/endpoints/{hook['id']}/test")
-        return [self.key, "s3cr3t", circle["invitation_code"], hook["secret"], guest["device_secret"]]
+        return [self.key, ticket, "s3cr3t", circle["invitation_code"], hook["secret"], guest["device_secret"]]
 
     def test_it_has_every_kind_of_state_and_no_secret(self) -> None:
         secrets = self.fill()
@@ -142,6 +146,8 @@ class OnOneNode(DataTest):
         self.assertEqual({each["metadata"]["mail"] for each in found["entry"] if each["user"] == LEAVER}, {MAIL})
         self.assertEqual([("deleted_at" in each, each["attachment"]) for each in found["entry"] if each["user"] == "ann"],
                          [(False, "Z2hvc3Q="), (True, "Z2hvc3Q=")])
+        self.assertEqual([(each["leaderboard"], each["user"], each["state"], each["attachment"]) for each in found["run"]],
+                         [("proofs", "ann", "review", "cHJvb2Y=")])
         for field, users in (("hidden", ["bob", "cheat"]), ("strikes", ["struck"]), ("claims", [LEAVER])):
             self.assertCountEqual([each["user"] for each in found["player"] if each[field]], users, field)
         self.assertIn("waiting", [each["user"] for each in found["player"] if each["seat"]])

@@ -13,11 +13,11 @@ struct VerifierTrouble {
     let advice: String
     var endpoint: EndpointID?
 
-    /// Nil if they do.
-    init?(_ context: RequestContext, of board: String) async throws {
+    /// Nil if they do, and while the history is down, since verdicts don't need it.
+    init?(_ context: RequestContext, of board: String) async {
         self.board = board
-        switch try await context.admin.verifierStatus(of: board, in: context.project.id, context.call) {
-        case .working: return nil
+        switch try? await context.admin.verifierStatus(of: board, in: context.project.id, context.call) {
+        case .working, nil: return nil
         case .missing:
             title = "No verifier is connected"
             advice = "Add an endpoint for run.pending, unless your server fetches runs itself."
@@ -42,7 +42,7 @@ struct RunNotices {
         let sorted = all.sorted { ($1.reviewCount, $0.leaderboard.id) < ($0.reviewCount, $1.leaderboard.id) }
         backlogs = Array(sorted.prefix(Self.boardCountMax))
         let pending = Array(sorted.filter { $0.pendingCount > 0 }.prefix(Self.boardCountMax))
-        troubles = try await pending.concurrentMap { try await VerifierTrouble(context, of: $0.leaderboard.id) }
+        troubles = await pending.concurrentMap { await VerifierTrouble(context, of: $0.leaderboard.id) }
             .compactMap(\.self)
     }
 }

@@ -25,7 +25,7 @@ struct RunQueuePage: SimplePage {
             limit: 20, after: context.query.integer("after", in: ClientNumber.safeCounts) ?? 0)
         page = definition.isPlainSet ? RunPage() : try await context.runs(filter, on: context.id)
         let hasServer = definition.contest.runs?.verification?.verifier == .server
-        trouble = hasServer ? try await VerifierTrouble(context, of: context.id) : nil
+        trouble = hasServer ? await VerifierTrouble(context, of: context.id) : nil
     }
 
     private var path: String { runsPath(of: id) }

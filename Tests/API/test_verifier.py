@@ -11,7 +11,8 @@ import threading
 import test_mail
 from movable_clock import MovableClock
 from players import SIGNER
-from stage import PATIENCE, Document, eventually, token
+from stage import PATIENCE, PROGRAMS, Document, eventually, token
+from stage import run as execute
 
 BOARD, PROJECT = "/v1/leaderboards/race", "/projects/default"
 ACCEPT = 200, '{"verdict":"accept"}'
@@ -25,7 +26,7 @@ class Verifier(http.server.ThreadingHTTPServer):
         self.requests: list[Document] = []
         # By player. None never responds.
         self.responses: dict[str, tuple[int, str] | None] = {}
-        self.closing = threading.Event()
+        self.called, self.closing = threading.Event(), threading.Event()
 
     def about(self, user: str) -> list[Document]:
         return [each for each in self.requests if each["type"] == "run.pending" and each["data"]["user"] == user]
@@ -35,6 +36,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
     server: Verifier
 
     def do_POST(self) -> None:
+        self.server.called.set()
         with contextlib.suppress(ConnectionError, json.JSONDecodeError):
             message = json.loads(body := self.rfile.read(int(self.headers["Content-Length"])))
             response = self.server.responses.get(message["data"].get("user"), ACCEPT)
@@ -112,7 +114,9 @@ class Push(test_mail.MailTest):
         self.assertNotRegex(str(self.ask("GET", "/v1/events")), r"run\.pending|'bob'|'cid'|'eve'")
         self.assertEqual({each["path"] for each in self.verifier.requests if each["type"] == "run.pending"}, {"/verify"})
         self.assertEqual(self.verifier.about("eve"), [])
-        eventually(lambda: self.sql(f"SELECT 1 FROM audit_log WHERE action = 'run.reject' AND actor = 'endpoint {endpoint['id']}'"))
+        # Only the two verdicts that were posted.
+        eventually(lambda: self.sql("SELECT detail FROM audit_log WHERE action = 'run.accept'") == [(dan["id"],)])
+        self.assertEqual(self.sql("SELECT count(*) FROM audit_log WHERE action LIKE 'run.%'"), [(2,)])
         chat = {"url": self.origin, "format": "slack", "types": ["run.pending"]}
         self.assertIn("Discord and Slack can get", str(self.ask("POST", f"/admin/v1{PROJECT}/endpoints", chat)))
 
@@ -152,6 +156,27 @@ class Push(test_mail.MailTest):
         self.assertNotIn("code", self.ask("POST", f"{BOARD}/undelete"))
         self.expect(run, "accepted")
         self.assertEqual(self.ranked(), ["ann", "bob"])
+
+    def test_a_copy_and_a_node_without_a_history_call_nobody_but_take_verdicts(self) -> None:
+        def pull(user: str) -> None:
+            run = self.play(user)
+            # A sender would have had several rounds.
+            self.assertFalse(self.verifier.called.wait(1))
+            self.assertEqual([each["id"] for each in self.ask("GET", f"{BOARD}/runs?state=pending")["runs"]], [run["id"]])
+            self.ask("POST", f"{BOARD}/runs/{run['id']}/verdict", {"verdict": "accept"})
+            self.assertEqual(self.ranked(), [user])
+
+        self.subscribe()
+        execute(PROGRAMS / "laurel", "backup", "backup", "--no-verify", "--admin", f"127.0.0.1:{self.ports['admin']}", cwd=self.folder)
+        self.boot("history=off")
+        pull("ann")
+        self.running.close()
+        original = self.node.data.rename(self.folder / "original")
+        execute(PROGRAMS / "laurel", "restore", "backup", "--as-copy", "--to-directory", self.node.data, cwd=self.folder)
+        for name in ("pepper", "admin.key", "operator.key"):
+            (original / name).replace(self.node.data / name)
+        self.boot()
+        pull("bob")
 
     def test_owners_hear_once_of_a_missing_paused_or_failing_verifier(self) -> None:
         self.administer("POST", "/tenants/default/members", email=test_mail.OWNER, role="owner")

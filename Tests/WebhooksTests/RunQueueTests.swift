@@ -14,18 +14,28 @@ struct RunQueueTests {
     }
 
     /// Sends as many as may be in flight together.
-    private mutating func send(at second: Int, _ outcome: RunQueue.Outcome) -> [UInt64] {
+    private mutating func send(at second: Int, _ outcome: RunQueue.Outcome, except player: UInt8 = 0) -> [UInt64] {
         var sent: [RunQueue.Entry] = []
-        while let entry = queue.next(at: .seconds(second)) { sent.append(entry) }
+        while let entry = queue.next(at: .seconds(second), admits: { user, _ in user != [player] }) {
+            sent.append(entry)
+        }
         for entry in sent { queue.finish(entry, outcome, at: .seconds(second), jitter: 0) }
         return sent.map(\.id.value)
     }
 
-    @Test("A player has one request, and retries leave room for new runs")
+    @Test("A player has one request, and those whose runs fail leave room for others")
     mutating func fairness() {
         list(players: [1, 1, 2, 3, 4, 5, 6, 7, 8, 9])
         let rounds = [send(at: 0, .failed), send(at: 5, .failed)]
-        let expected: [[UInt64]] = [[0, 2, 3, 4, 5, 6, 7, 8], [1, 9, 2, 3]]
+        let expected: [[UInt64]] = [[0, 2, 3, 4, 5, 6, 7, 8], [9, 1, 2, 3]]
+        #expect(rounds == expected)
+    }
+
+    @Test("A player who is busy on other leaderboards holds nobody up, and isn't forgotten")
+    mutating func admission() {
+        list(players: [1, 2])
+        let rounds = [send(at: 0, .decided, except: 1), send(at: 0, .decided, except: 1), send(at: 1, .decided)]
+        let expected: [[UInt64]] = [[1], [], [0]]
         #expect(rounds == expected)
     }
 

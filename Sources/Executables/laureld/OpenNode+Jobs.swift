@@ -158,11 +158,9 @@ extension OpenNode {
             sender, service: service, logger: context.logger,
             backlogs: { await node.ownRunBacklogs().filter { directory.openProject($0.leaderboard.project) != nil } },
             decide: { run, verdict, key, endpoint in
-                guard let project = directory.openProject(key.project),
-                    project.settings.endpoints.verifier(of: key.id)?.id == endpoint
+                guard directory.openProject(key.project)?.settings.endpoints.verifier(of: key.id)?.id == endpoint
                 else { throw ServiceError.unavailable("\(endpoint) is no longer the verifier", retryAfter: 1) }
-                let principal = Principal(verifier: endpoint, in: project)
-                try await actions.decideRun(run, verdict, on: key.id, isAutomatic: true, by: principal)
+                try await actions.decidePendingRun(run, verdict, of: key)
             },
             warn: { try await warnings?.warn(of: $0, since: $1, verifier: $2) })
     }

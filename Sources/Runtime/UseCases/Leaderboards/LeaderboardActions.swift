@@ -40,13 +40,11 @@ package struct LeaderboardActions: Sendable {
     @discardableResult
     func audited<Value>(
         _ action: String, _ target: String?, player: [UInt8]? = nil, by principal: Principal, detail: String = "",
-        waits: Bool = true, if isChange: (Value) -> Bool = { _ in true }, change: () async throws -> Value
+        if isChange: (Value) -> Bool = { _ in true }, change: () async throws -> Value
     ) async throws -> Value {
         do {
             let value = try await change()
-            if isChange(value) {
-                await record(action, target, player: player, by: principal, detail: detail, waits: waits)
-            }
+            if isChange(value) { await record(action, target, player: player, by: principal, detail: detail) }
             return value
         } catch ServiceError.outcomeUnknown(let reason) {
             let detail = detail.isEmpty ? "outcome unknown" : "\(detail), outcome unknown"
@@ -56,8 +54,7 @@ package struct LeaderboardActions: Sendable {
     }
 
     func record(
-        _ action: String, _ target: String?, player: [UInt8]? = nil, by principal: Principal, detail: String = "",
-        waits: Bool = true
+        _ action: String, _ target: String?, player: [UInt8]? = nil, by principal: Principal, detail: String = ""
     ) async {
         // The key of a sorted set may contain a zero byte, which not every database can store.
         let path = target.map { "/" + $0.replacing("\0", with: "\u{1A}00") }
@@ -66,7 +63,7 @@ package struct LeaderboardActions: Sendable {
             tenant: principal.tenant, requestID: principal.requestID, detail: detail)
         audit?.enqueue(AuditWriter.Entry(note: note, player: player.map(EventDocument.text(of:)), at: clock.now()))
         // Games create leaderboards by the thousand, which mustn't cost a database transaction each.
-        if waits, action != "leaderboard.create" || principal.caller == nil { await audit?.flush() }
+        if action != "leaderboard.create" || principal.caller == nil { await audit?.flush() }
     }
 }
 

@@ -3,7 +3,7 @@ import ShardModel
 /// Decides which of a leaderboard's pending runs goes to the verifier next.
 ///
 /// Any player can submit a run that makes the verifier crash or hang. So runs don't wait for one another, new runs go
-/// before retries, and a player has one request at a time.
+/// before retries, and a player has one request at a time. After a failure, all of that player's runs count as retries.
 struct RunQueue {
     struct Entry {
         let id: RunID
@@ -29,10 +29,14 @@ struct RunQueue {
     static let requestCountMax = 8
     /// The webhooks' schedule stays at its third wait, because players are waiting and runs expire.
     private static let scheduleLength = 3
+    /// Another leaderboard's response doesn't wake this queue.
+    private static let admissionInterval = Duration.milliseconds(100)
 
     private var entries: [Entry] = []
     /// The players with a request in flight.
     private var busy: Set<[UInt8]> = []
+    /// The players whose last request failed.
+    private var failing: Set<[UInt8]> = []
     private var successCount = 0
     /// Spares a search while nothing is due. Nil until something changes.
     private var searchAt: Duration?
@@ -43,6 +47,7 @@ struct RunQueue {
     mutating func replace(with pending: [Entry]) {
         let known = Dictionary(entries.map { ($0.id, $0) }) { $1 }
         (entries, searchAt) = (pending.map { known[$0.id] ?? $0 }, .zero)
+        if !failing.isEmpty { failing.formIntersection(pending.map(\.user)) }
     }
 
     /// Makes every run due, because a person has changed, tested or resumed the endpoint.
@@ -52,14 +57,19 @@ struct RunQueue {
     }
 
     /// Call `finish` once for each entry that this returns.
-    mutating func next(at now: Duration) -> Entry? {
+    ///
+    /// - Parameter admits: whether the project, whose leaderboards share its requests, has room for a player's run
+    mutating func next(at now: Duration, admits: (_ user: [UInt8], _ isRetry: Bool) -> Bool) -> Entry? {
         guard busy.count < Self.requestCountMax, let searchAt, searchAt <= now else { return nil }
         var (found, soonest) = (Entry?.none, Duration?.none)
         for entry in entries {
             guard let due = entry.dueAt, !busy.contains(entry.user) else { continue }
+            let isRetry = entry.attemptCount > 0 || failing.contains(entry.user)
             if due > now, entry.successCount >= successCount {
                 soonest = min(soonest ?? due, due)
-            } else if entry.attemptCount == 0 {
+            } else if !admits(entry.user, isRetry) {
+                soonest = now + Self.admissionInterval
+            } else if !isRetry {
                 found = entry
                 break
             } else if busy.count < Self.requestCountMax / 2, entry.attemptCount < found?.attemptCount ?? .max {
@@ -73,7 +83,12 @@ struct RunQueue {
     mutating func finish(_ sent: Entry, _ outcome: Outcome, at now: Duration, jitter: Double) {
         busy.remove(sent.user)
         searchAt = .zero
-        if outcome == .decided || outcome == .deferred { successCount += 1 }
+        if outcome == .decided || outcome == .deferred {
+            successCount += 1
+            failing.remove(sent.user)
+        } else if outcome == .failed {
+            failing.insert(sent.user)
+        }
         guard let index = entries.firstIndex(where: { $0.id == sent.id }) else { return }
         entries[index].attemptCount += 1
         entries[index].successCount = .max

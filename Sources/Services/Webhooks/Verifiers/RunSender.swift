@@ -38,8 +38,15 @@ package actor RunSender: Service {
         var askAt: Duration? = .zero
         var rests: [EndpointID: Timestamp] = [:]
         var requestCount = 0
+        /// The player of each run in flight.
+        var players: [[UInt8]] = []
         /// Nil once the incident is reported.
         var warnAt: Duration? = .zero
+
+        /// Runs that hang on many leaderboards must leave requests for the other players.
+        func admits(_ user: [UInt8], isRetry: Bool) -> Bool {
+            players.count(where: { $0 == user }) < 2 && (!isRetry || players.count < EndpointPost.senderCountMax / 2)
+        }
     }
 
     private static let interval = Duration.milliseconds(200)
@@ -178,7 +185,8 @@ package actor RunSender: Service {
                 if board.listed != backlog, let time = board.listAt, time <= uptime {
                     board.listAt = nil
                     work.append { await self.list(backlog, with: courier) }
-                } else if let entry = board.queue.next(at: uptime) {
+                } else if let entry = board.queue.next(at: uptime, admits: game.admits) {
+                    game.players.append(entry.user)
                     bytes.charge(Self.requestByteCount + entry.byteCount, to: key.project)
                     work.append { await self.send(entry, of: key, to: endpoint, with: courier) }
                 } else {
@@ -208,9 +216,12 @@ package actor RunSender: Service {
     private func send(
         _ entry: RunQueue.Entry, of key: LeaderboardKey, to endpoint: WebhookEndpoint, with courier: RunCourier
     ) async {
-        let sent = await bulkhead.run(for: "\(entry.id) of \(key)") {
-            try await courier.send(entry, of: key, to: endpoint)
+        let attempt: Result<RunCourier.Report, any Error>
+        do { attempt = .success(try await courier.send(entry, of: key, to: endpoint)) } catch {
+            attempt = .failure(error)
         }
+        // One line for all of a leaderboard's runs. If the bulkhead timed the request, a slow one would stop the others.
+        let sent = await bulkhead.run(for: "the runs of \(key)") { try attempt.get() }
         let (outcome, now) = (sent?.outcome ?? .postponed, clock.now())
         if var board = boards.removeValue(forKey: key) {
             board.queue.finish(entry, outcome, at: clock.uptime(), jitter: .random(in: 0...1))
@@ -226,6 +237,9 @@ package actor RunSender: Service {
             results[key.project, default: []].append(result)
         }
         bytes.release(Self.requestByteCount + entry.byteCount, of: key.project)
+        if let index = games[key.project]?.players.firstIndex(of: entry.user) {
+            games[key.project]?.players.remove(at: index)
+        }
         games[key.project]?.requestCount -= 1
         wakeup.signal()
     }

@@ -193,7 +193,11 @@ struct MessageTests {
 
     @Test("An outcome, a description, a page and usage come back equal")
     func values() throws {
-        #expect(try SubmissionOutcome.decode(ExampleMessage.outcome.encoded) == ExampleMessage.outcome)
+        var pending = ExampleMessage.outcome
+        (pending.status, pending.pendingRun) = (.unchanged, RunID(value: .max))
+        for outcome in [ExampleMessage.outcome, pending] {
+            #expect(try SubmissionOutcome.decode(outcome.encoded) == outcome)
+        }
         #expect(try LeaderboardDescription.decode(ExampleMessage.description.encoded) == ExampleMessage.description)
         #expect(try Page.decode(ExampleMessage.page.encoded).entries == ExampleMessage.page.entries)
         #expect(try ProjectUsage.decode(ExampleMessage.usage.encoded) == ExampleMessage.usage)

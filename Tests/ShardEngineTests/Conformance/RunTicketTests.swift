@@ -55,15 +55,24 @@ struct RunTicketTests {
         #expect(try [used, unused].map(objection) == expected)
     }
 
-    @Test("Only the first ticket writes, and no ticket reaches the log")
+    @Test("Issuing a ticket writes nothing, and no ticket reaches the log")
     func log() throws {
-        _ = try project.issueTicket(1)
+        try project.change(project.board) { $0.tickets.storeKeys(of: project.board, random: { 1 }, into: &$1) }
         let harness = project.cluster[project.board]
         let before = harness.payloads
         let ticket = try project.issueTicket(2)
         #expect(harness.payloads == before)
         try project.redeem(ticket)
         #expect(Array(harness.payloads.joined()).firstRange(of: Array(ticket.utf8)) == nil)
+    }
+
+    @Test("Its keys don't stop a test clock from going back")
+    func clock() throws {
+        try project.replaceBoard { $0.contest.runs = RunRule() }
+        _ = try project.issueTicket(1)
+        try project.change(project.board) {
+            try $0.setClock(of: project.board, to: nil, advancedBy: .seconds(-60), into: &$1)
+        }
     }
 
     @Test("Changing any character makes a ticket invalid")

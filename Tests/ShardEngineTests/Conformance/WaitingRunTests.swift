@@ -75,7 +75,7 @@ struct WaitingRunTests {
         #expect(try project.entry(of: bob, in: project.board)?.score[0] == 5)
     }
 
-    @Test("A tie with the last checked rank waits, a lower score doesn't, and one that changes nothing isn't logged")
+    @Test("A tie with the last checked rank waits, a lower score doesn't, and one that changes nothing is only counted")
     func threshold() throws {
         try project.requireVerdicts {
             $0.contest.groups = []
@@ -87,9 +87,11 @@ struct WaitingRunTests {
         #expect(tie.pendingRun != nil && tie.rank == Rank(3))
         let lower = try project.finishRun(bob, 69)
         #expect(lower.isAccepted && lower.pendingRun == nil)
-        let count = harness.payloads.count
         let unchanged = try project.finishRun(bob, 1)
-        #expect(harness.payloads.count == count)
+        #expect(try #require(harness.payloads.last).firstRange(of: bob) == nil)
+        _ = try decide(tie, .reject)
+        #expect(harness.shard.usage(of: "game").counters.scoresUnchanged == 2)
+        try expectSameReplay()
         #expect(try harness.submit(project.batch(bob, 1), project: "game") == [unchanged])
     }
 
@@ -117,6 +119,79 @@ struct WaitingRunTests {
         try project.change(project.board) { try $0.removeEntry(project.board, user: bob, into: &$1) }
         #expect(try scores(.pending) == [2])
         try expectSameReplay()
+    }
+
+    @Test("A hidden player, an address and a leaderboard each have a limit")
+    func sharedLimits() throws {
+        var settings = TestCluster.settings
+        settings.flaggedCountMax = 40
+        project.cluster.home = [ShardHarness(settings: settings, at: Examples.start, id: ShardID(0))]
+        try project.create()
+        try project.requireVerdicts { $0.columns[0].operator = .sum }
+        try project.change(project.board) { try $0.setHidden(true, project.board, user: bob, into: &$1) }
+        let cases: [(count: Int, what: String, limit: Int)] = [
+            (4, "waiting runs of one player", 4), (16, "new waiting runs a day from one address", 16),
+            (20, "waiting runs of a leaderboard", 40),
+        ]
+        for (index, (count, what, limit)) in cases.enumerated() {
+            var refusals: [Refusal] = []
+            for number in 0...count {
+                var batch = project.batch(index == 0 ? bob : Array("\(index)-\(number)".utf8), 1)
+                (batch.offlineSecondsMax, batch.network) = (0, index == 1 ? 7 : nil)
+                refusals += try harness.submit(batch, project: "game").compactMap(\.refusal)
+                harness.commit()
+            }
+            #expect(refusals == [.shareUsed(what: what, limit: limit)])
+        }
+    }
+
+    @Test("A waiting run reserves its entries and its level's copy of the attachment")
+    func reservation() throws {
+        try project.requireVerdicts { ($0.dimensions, $0.runDimensions) = (["clan", "car"], ["car"]) }
+        let shard = harness.shard
+        shard.quotas.setBudgets { Budget(PlanLimits(entriesMax: 5), used: shard.usage(of: $0).holdings) }
+        let outcome = try project.finishRun(bob, 5, attachment: [1, 2, 3]) { $0.attributes = [("car", "red")] }
+        #expect(shard.inMemory(project.board).map(shard.attachments.attachmentBytes) == 6)
+        #expect(try project.finishRun(TestProject.ann, 1).refusal == .planLimit(what: "entries", limit: 5))
+        _ = try decide(outcome, .reject)
+        #expect(try project.finishRun(TestProject.ann, 1).pendingRun != nil)
+    }
+
+    @Test("Waiting and unchanged scores count towards the pace, and its review doesn't show them")
+    func pace() throws {
+        try project.requireVerdicts()
+        try project.change(project.board) {
+            try $0.reviews.setReviewRules([ReviewRule(.pace, 2, seconds: 10, .hide)], of: project.board, into: &$1)
+        }
+        _ = try decide(project.finishRun(bob, 5), .accept)
+        #expect(try [1, 99].map { try project.finishRun(bob, $0).isHidden } == [false, true])
+        let reviews = harness.shard.inMemory(project.board)?.members.notes.reviews(of: bob)
+        #expect(reviews?.map(\.score) == [.integer(5)])
+        try expectSameReplay()
+    }
+
+    @Test("The newest clan stays, whatever the order of the verdicts")
+    func clan() throws {
+        try project.requireVerdicts { $0.columns[0].operator = .sum }
+        let runs = try "abcd".map { clan in try project.finishRun(bob, 1) { $0.attributes = [("clan", "\(clan)")] } }
+        var clans: [UInt8] = []
+        for index in [0, 2, 1, 3] {
+            if index == 3 { try project.submit(project.batch(bob, 1) { $0.attributes = [("clan", "e")] }) }
+            _ = try decide(runs[index], .accept)
+            clans += harness.shard.inMemory(project.board)?.value(of: bob, dimension: "clan") ?? []
+        }
+        #expect(project.text(clans) == "acce")
+    }
+
+    @Test("A score that needs a verdict can't be atomic")
+    func atomic() throws {
+        try project.requireVerdicts()
+        var (batch, transaction) = (project.batch(bob, 5), Transaction(startedAt: project.now, number: 1))
+        batch.offlineSecondsMax = 0
+        let outcomes = try project.change(project.board) {
+            try $0.atomicSubmissions.decide(transaction, batch, in: project.board, for: [], into: &$1)
+        }
+        #expect(try outcomes[0].refusal != nil && scores(.pending).isEmpty)
     }
 
     @Test("An accepted run that no longer fits is rejected")

@@ -1,5 +1,6 @@
 import DequeModule
 import Leaderboards
+import ShardModel
 
 /// Counts each member's scores in a sliding window, in amortized O(1). Only the shard's owner has these counts.
 ///
@@ -19,13 +20,18 @@ final class PaceWindow {
     private var queue = Deque<Arrival>()
     /// By member: the generation in the upper bits, and the count in the lower ones.
     private var counters = PagedColumn<UInt32>(absent: 0)
+    /// The same by the hash of the name, for waiting scores of players who aren't members yet.
+    private var newcomerQueue = Deque<(time: Int64, name: UInt64)>()
+    private var newcomers: [UInt64: (queued: Int, counted: Int)] = [:]
 
     init(seconds: Int) { milliseconds = Int64(seconds) * 1000 }
 
-    var memoryBytes: Int { counters.memoryBytes + queue.count * MemoryLayout<Arrival>.stride }
+    var memoryBytes: Int {
+        counters.memoryBytes + queue.count * MemoryLayout<Arrival>.stride + newcomerQueue.count * 64
+    }
 
     func hasScores(at now: Timestamp) -> Bool {
-        !queue.isEmpty && queue[queue.count - 1].time > now.milliseconds - milliseconds
+        max(queue.last?.time ?? .min, newcomerQueue.last?.time ?? .min) > now.milliseconds - milliseconds
     }
 
     func count(of member: UInt32?, at now: Timestamp) -> Int {
@@ -45,6 +51,29 @@ final class PaceWindow {
     func reset(_ member: UInt32) { counters[Int(member)] = (counters[Int(member)] | Self.countMask) &+ 1 }
 
     func prefetch(_ member: UInt32) { counters.prefetch(Int(member)) }
+
+    func count(ofNewcomer user: UnsafeRawBufferPointer, at now: Timestamp) -> Int {
+        if newcomerQueue.isEmpty { return 0 }
+        while let (time, name) = newcomerQueue.first,
+            time <= now.milliseconds - milliseconds || newcomerQueue.count >= Self.scoreCountMax
+        {
+            newcomerQueue.removeFirst()
+            guard let (queued, counted) = newcomers[name] else { continue }
+            newcomers[name] = queued > 1 ? (queued - 1, min(counted, queued - 1)) : nil
+        }
+        return newcomers[ContentHasher.hash(of: user).low]?.counted ?? 0
+    }
+
+    func add(newcomer user: UnsafeRawBufferPointer, at now: Timestamp) {
+        let (counted, name) = (count(ofNewcomer: user, at: now), ContentHasher.hash(of: user).low)
+        newcomers[name] = ((newcomers[name]?.queued ?? 0) + 1, counted + 1)
+        newcomerQueue.append((now.milliseconds, name))
+    }
+
+    func reset(newcomer user: [UInt8]) {
+        let name = user.withUnsafeBytes { ContentHasher.hash(of: $0).low }
+        newcomers[name]?.counted = 0
+    }
 
     private func dropOldest() {
         let oldest = queue.removeFirst()

@@ -53,7 +53,7 @@ final class RuleChecker {
                 switch rule.kind {
                 case .beyond: .integer(0)
                 case .jump: value(of: member, in: board)
-                case .pace: .integer(Int64(1 + (pace?.count(of: member, at: now) ?? 0)))
+                case .pace: .integer(Int64(1 + recentCount(of: member, named: operation.user, at: now)))
                 case .outlier: cutoff(in: board, for: number, rule, at: now)
                 }
             if rule.isBroken(by: number, reference: reference.double, isAscending: isAscending) {
@@ -93,8 +93,13 @@ final class RuleChecker {
         }
     }
 
+    private func recentCount(of member: UInt32?, named user: UnsafeRawBufferPointer, at now: Timestamp) -> Int {
+        guard let pace else { return 0 }
+        return pace.count(of: member, at: now) + pace.count(ofNewcomer: user, at: now)
+    }
+
     /// 0 without an entry.
-    private func value(of member: UInt32?, in board: Board) -> Column.Value {
+    func value(of member: UInt32?, in board: Board) -> Column.Value {
         guard let member, let key = board.ranking.forest.key(of: member) else { return .integer(0) }
         let bits = board.rules.coding.bits(ofKey: key)
         return column.type == .integer ? .integer(Int64(bitPattern: bits)) : .decimal(Double(bitPattern: bits))

@@ -230,6 +230,7 @@ package struct EventDecoder: Sendable {
         case .postponeExpiry: _ = try PostponeExpiryOperation(from: &reader)
         case .cleanUp: _ = try CleanupOperation(from: &reader)
         case .run: _ = try RunOperation(from: &reader)
+        case .unchangedRun: _ = try UnchangedRunOperation(from: &reader)
         case .dropRuns: _ = try DropRunsOperation(from: &reader)
         case .contacts: _ = try ContactsOperation(from: &reader)
         case .freeValues: _ = try FreeValuesOperation(from: &reader)

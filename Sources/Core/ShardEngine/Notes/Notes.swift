@@ -21,6 +21,8 @@ struct Notes {
     private(set) var pageCount = 0
     private(set) var byteCount = 0
     private(set) var content = ContentHash.zero
+    /// No key begins with a higher byte. Runs have the highest letters, so leaderboards without any never search for them.
+    private var letterMax: UInt8 = 0
 
     var isEmpty: Bool { books.isEmpty }
     var memoryBytes: Int { byteCount + pageCount * 192 }
@@ -60,6 +62,7 @@ struct Notes {
     mutating func set(_ key: Bytes, to value: Bytes?, at location: Location) {
         if value == nil, location.value == nil { return }
         if isEmpty { (books, pageCount) = ([NoteBook([NotePage([])])], 1) }
+        letterMax = max(letterMax, key.first ?? 0)
         let (book, page) = location.spot
         var change = ContentHash(low: 0, high: 0)
         let growth = books[book].pages[page].set(key, to: value, at: location.place, content: &change)
@@ -69,7 +72,7 @@ struct Notes {
 
     /// Calls `body` for the notes from a key on, in order, until it returns false.
     func forEach(from first: [UInt8], _ body: (_ key: Bytes, _ value: Bytes) -> Bool) {
-        if isEmpty { return }
+        if isEmpty || first.first ?? 0 > letterMax { return }
         let location = first.withUnsafeBytes(locate)
         var (spot, start) = (Optional(location.spot), location.place.lowerBound)
         while let here = spot {
@@ -257,6 +260,10 @@ extension Notes {
     /// Adds the next stored page. The caller compares `content` after the last one.
     mutating func restore(_ bytes: [UInt8], serial: UInt64) {
         let page = NotePage(bytes, serial: serial)
+        page.forEach { key, _, _ in
+            letterMax = max(letterMax, key.first ?? 0)
+            return true
+        }
         if let count = books.last?.pages.count, count < Self.bookPageCountMax / 2 {
             books[books.count - 1].replace(count..<count, with: [page])
         } else {

@@ -74,6 +74,7 @@ enum OperationTag: UInt8 {
     case contacts = 102
     case run = 124
     case dropRuns = 125
+    case unchangedRun = 126
 }
 
 /// An operation that a record holds as its tag, followed by what `write` writes.

@@ -14,6 +14,8 @@ struct StorageShare {
 
     /// What the change in `Quotas.charging` has asked of the plan.
     var requestedByteCount = 0
+    /// What waiting runs will add. It counts as used.
+    var reserved = Holdings()
     private let shard: Shard
     private let account: UsageAccount
     private let sender: GrowthLedger.Subjects
@@ -156,7 +158,7 @@ struct StorageShare {
 
     /// Shards don't see each other's ledgers, so they divide a share: half by their leaderboards, half by their usage.
     private var planPools: (entries: StoragePool?, bytes: StoragePool?) {
-        let (own, all) = (account.charged, account.projectTotal)
+        let (own, all) = (account.charged.combined(with: reserved, +), account.projectTotal.combined(with: reserved, +))
         func part(_ own: Int, of all: Int) -> Double { own < all ? Double(max(own, 0)) / Double(max(all, 1)) : 1 }
         func pool(_ id: UInt64, _ limit: Int?, _ count: Int, of used: Int, shareMin: Int) -> StoragePool? {
             guard let limit else { return nil }

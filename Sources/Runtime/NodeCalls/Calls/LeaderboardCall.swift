@@ -103,7 +103,11 @@ extension LeaderboardChange {
         try checkFences(of: shard, generation: nil, at: record.time)
         var change = self
         change.drawSeed(from: random)
-        return try change.apply(to: shard, into: &record)
+        let start = record.byteCount
+        let answer = try change.apply(to: shard, into: &record)
+        // A definition, a re-ranking, a clear or a restore may have left the leaderboard without them.
+        if record.byteCount > start { shard.tickets.storeKeys(of: key, random: random, into: &record) }
+        return answer
     }
 
     package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] { shard.missing(for: key) }

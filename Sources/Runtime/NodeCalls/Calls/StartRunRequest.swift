@@ -2,7 +2,7 @@ package import Leaderboards
 package import ShardEngine
 package import ShardModel
 
-/// Issues a ticket. It isn't a question, because a leaderboard's first one stores the keys.
+/// Issues a ticket. It isn't a question, because only the owner has the current keys and clock.
 package struct StartRunRequest: LeaderboardChange, Hashable, FieldCoded {
     package static let operation: PeerOperation = "start-run"
 

@@ -30,8 +30,10 @@ extension Attachments {
             let existing = shard.number(of: part, in: whole).map(shard.residentLeaderboard)
             growth += try existing?.attachmentGrowth(by: operation, windows: windows) ?? operation.attachmentByteCount
         }
-        // A score that waits frees nothing yet.
-        if operation.isDeferred { growth = max(growth, operation.attachmentByteCount) }
+        // A score that waits frees nothing yet, and reserves a copy for each level.
+        if operation.isDeferred {
+            growth = operation.attachmentByteCount * (1 + whole.parts(of: operation.attributes).count)
+        }
         guard growth > 0 else { return }
         let used = attachmentBytes(of: whole)
         guard used + growth <= shard.settings.attachmentByteCountMax else {
@@ -46,9 +48,9 @@ extension Attachments {
         try shard.account(of: whole.key.project).require(Holdings(storedBytes: max(growth, 1)))
     }
 
-    /// An upper bound while a part is only on disk.
+    /// With those that waiting runs have reserved. An upper bound while a part is only on disk.
     func attachmentBytes(of whole: Leaderboard) -> Int {
-        var total = 0
+        var total = shard.quotas.reservedAttachmentBytes(in: whole)
         for number in [whole.number] + shard.partNumbers(of: whole) {
             switch shard.leaderboards[number] {
             case .resident(let leaderboard): total += leaderboard.awake?.members.attachments?.byteCount ?? 0

@@ -36,9 +36,11 @@ extension Leaderboard {
 
     var openReviewCount: Int { reviewIndex?.openCount ?? 0 }
 
-    /// The rules have the lowest key.
+    /// The rules have the lowest key. Levels and the keys of tickets don't count either.
     var hasNotesBesideRules: Bool {
-        hasNotes && members.notes.firstKey(from: ReviewNote.reviews).map(LevelID.isNote) == false
+        guard hasNotes, let key = members.notes.firstKey(from: ReviewNote.reviews) else { return false }
+        return !LevelID.isNote(key) && key != TicketNote.seedKey
+            || members.notes.firstKey(from: TicketNote.allUsed) != nil
     }
 
     var reviewSummary: ReviewSummary? {

@@ -14,7 +14,7 @@ extension Reviews {
     ) throws(Refusal) {
         let member = known ?? leaderboard.members.table.find(operation.user)
         var findings = findings(of: checker, for: operation, by: member, in: leaderboard, at: record.time)
-        // The pace of verdicts says nothing about the player.
+        // It was counted when it arrived.
         if operation.isDeferred { findings.removeAll { $0.rule.kind == .pace } }
         if let value = findings.first?.score.double {
             let isGain: Bool
@@ -27,6 +27,18 @@ extension Reviews {
         {
             pace.add(member, at: record.time)
         }
+    }
+
+    /// Applies `pace` to a score that isn't entered now. A review shows the player's entry, since the score has no verdict.
+    func checkPace(of operation: SubmissionOperation, in whole: Leaderboard, _ record: inout RecordBuilder) {
+        guard let checker = whole.members.reviews?.checker, let pace = checker.pace else { return }
+        let (member, now) = (whole.members.table.find(operation.user), record.time)
+        let findings = checker.findings(for: operation, by: member, in: whole.allTime, at: now, kinds: [.pace]).map {
+            RuleChecker.Finding(
+                rule: $0.rule, score: checker.value(of: member, in: whole.allTime), reference: $0.reference)
+        }
+        if !findings.isEmpty { flag(Array(operation.user), findings, isGain: false, in: whole, &record) }
+        if let member { pace.add(member, at: now) } else { pace.add(newcomer: operation.user, at: now) }
     }
 
     /// Whether a score would hide a player who is visible.

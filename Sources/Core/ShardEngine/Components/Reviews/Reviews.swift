@@ -73,8 +73,9 @@ package struct Reviews {
         }
         log(.store, review, in: leaderboard, &record)
         shard.updateHiding(of: review.user, in: leaderboard, &record)
-        if review.rule.kind == .pace, let member = members.find(review.user) {
-            members.reviews?.checker?.pace?.reset(member)
+        if review.rule.kind == .pace, let pace = members.reviews?.checker?.pace {
+            if let member = members.find(review.user) { pace.reset(member) }
+            pace.reset(newcomer: review.user)
         }
         return review
     }

@@ -15,7 +15,17 @@ package struct RunTickets {
     private static let toleranceSeconds = 1.0
     private static let growth = Holdings(storedBytes: TicketNote.usedByteCount)
 
-    /// Logs nothing once the leaderboard has its keys. Its own seed can't replace them, because hashes reveal that.
+    /// Gives a leaderboard with runs the keys that it lacks. Its own seed can't replace them, because hashes reveal that.
+    package func storeKeys(of key: LeaderboardKey, random: () -> UInt64, into record: inout RecordBuilder) {
+        guard let whole = shard.inMemory(key), whole.form.hasRunRule, whole.kind == .leaderboard,
+            shard.mayWrite(revision: 3), record.hasRoom(for: 128)
+        else { return }
+        for note in [TicketNote.seedKey, TicketNote.signingKey] where whole.members.notes[note] == nil {
+            shard.setNote(note, (0..<4).map { _ in random() }.withUnsafeBytes { Array($0) }, in: whole, &record)
+        }
+    }
+
+    /// Logs nothing, unless the record that should have stored the keys was full.
     package func issue(
         to user: [UInt8], attributes: [UInt8], in key: LeaderboardKey, random: [UInt64],
         into record: inout RecordBuilder
@@ -30,15 +40,12 @@ package struct RunTickets {
         let season = seedSeason(of: whole, at: now)
         if rule.seed == .season, season?.closesAt ?? now <= now { throw .unknownSeason }
 
-        for (note, numbers) in [(TicketNote.seedKey, random[1..<5]), (TicketNote.signingKey, random[5...])]
-        where whole.members.notes[note] == nil {
-            guard shard.mayWrite(revision: 3) else { throw .objection(.olderNodes) }
-            shard.setNote(note, numbers.withUnsafeBytes { Array($0) }, in: whole, &record)
-        }
+        var unused = random.dropFirst()
+        storeKeys(of: key, random: { unused.removeFirst() }, into: &record)
         let end = min(now.advanced(by: .seconds(rule.ticketSeconds)), season?.closesAt ?? .never)
         var ticket = Ticket(id: RunID(value: random[0]), startedAt: now, expiresAt: end)
         guard let text = user.withUnsafeBytes({ ticket.sign(for: $0, on: levels, season: season?.name, in: whole) })
-        else { preconditionFailure("the keys were just stored") }
+        else { throw .objection(shard.mayWrite(revision: 3) ? .busy : .olderNodes) }
         return IssuedTicket(id: ticket.id, text: text, seed: ticket.seed, expiresAt: end)
     }
 

@@ -13,7 +13,7 @@ struct RunForecast {
         var board: Board?
         var slot: UInt32?
         /// Nil if the entry stays as it is.
-        var newScore: Score?
+        var newEntry: EntryState?
     }
 
     /// The whole and then each level, each beginning with all-time.
@@ -21,7 +21,7 @@ struct RunForecast {
     private(set) var needsVerdict = false
     let isHidden: Bool
 
-    var changesEntry: Bool { targets.contains { $0.newScore != nil } }
+    var changesEntry: Bool { targets.contains { $0.newEntry != nil } }
 
     /// Precondition: the score's parts are in memory.
     init(_ operation: SubmissionOperation, in whole: Leaderboard, of shard: Shard, at time: Timestamp) throws(Refusal) {
@@ -52,7 +52,7 @@ struct RunForecast {
                 let change: EntryChange
                 do { change = try target.change(by: operation, other, under: definition) } catch { throw .score(error) }
                 guard change.isAccepted else { continue }
-                target.newScore = change.state.score
+                target.newEntry = change.state
                 let depth = other == nil ? whole.verifiedDepth(window: season?.window, level: level) : nil
                 if target.rank(of: change.state.score, isBehind: { _, _ in false }).number <= depth ?? .max {
                     needsVerdict = true
@@ -65,11 +65,11 @@ struct RunForecast {
     func outcome(of operation: SubmissionOperation, waitingAs id: RunID) -> SubmissionOutcome {
         var outcome = outcome(of: targets[0])
         (outcome.score, outcome.pendingRun) = (operation.score, id)
-        guard let score = targets[0].newScore else { return outcome }
-        outcome.rank = targets[0].rank(of: score) { slot, board in
+        guard let entry = targets[0].newEntry else { return outcome }
+        outcome.rank = targets[0].rank(of: entry.score) { slot, board in
             switch board.rules.tie {
-            case .first: board.updateTime(of: slot) ?? operation.at <= operation.at
-            case .last: board.updateTime(of: slot) ?? operation.at > operation.at
+            case .first: board.updateTime(of: slot) ?? entry.at <= entry.at
+            case .last: board.updateTime(of: slot) ?? entry.at > entry.at
             case .member: board.members.isName(of: board.member(of: slot), before: operation.user)
             case .sharedWithGap, .sharedDense: false
             }

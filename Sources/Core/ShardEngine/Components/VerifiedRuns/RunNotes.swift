@@ -40,12 +40,16 @@ struct StoredRun: FieldCoded {
     var lateSeasons: [UInt8]
     /// When it began to wait, in real time.
     var queuedAt: Timestamp?
+    var reserved = RunReservation()
+    /// The player's own value for each of the run's attributes, when it began to wait.
+    var formerValues: [String] = []
 
     /// How long a run stays readable after its verdict.
     static let retention = Duration.seconds(7 * 86_400)
 
     static let layout = Layout(
-        Self.init, .value(\.run), .count(\.number), .bytes(\.terms), .bytes(\.lateSeasons), .optionalTime(\.queuedAt))
+        Self.init, .value(\.run), .count(\.number), .bytes(\.terms), .bytes(\.lateSeasons), .optionalTime(\.queuedAt),
+        .value(\.reserved), .texts(\.formerValues))
 
     /// When it expires or is deleted, in the leaderboard's time.
     var dueAt: Timestamp? { run.state.isFinal ? run.decidedAt?.advanced(by: Self.retention) : run.expiresAt }
@@ -91,6 +95,24 @@ struct StoredRun: FieldCoded {
     }
 }
 
+/// What waiting runs add at most when they are accepted.
+struct RunReservation: FieldCoded {
+    var entries = 0
+    var entryBytes = 0
+    /// The copies for levels.
+    var attachmentBytes = 0
+
+    var holdings: Holdings { Holdings(entries: entries, storedBytes: entryBytes + attachmentBytes) }
+
+    mutating func add(_ other: RunReservation, times factor: Int) {
+        entries += factor * other.entries
+        entryBytes += factor * other.entryBytes
+        attachmentBytes += factor * other.attachmentBytes
+    }
+
+    static let layout = Layout(Self.init, .count(\.entries), .count(\.entryBytes), .count(\.attachmentBytes))
+}
+
 struct RunTally: FieldCoded {
     var lastNumber = 0
     var pendingCount = 0
@@ -99,12 +121,13 @@ struct RunTally: FieldCoded {
     var rankedCount = 0
     /// How often a run has become pending.
     var stamp = 0
+    var reserved = RunReservation()
 
     var waitingCount: Int { pendingCount + reviewCount }
 
     static let layout = Layout(
         Self.init, .count(\.lastNumber), .count(\.pendingCount), .count(\.reviewCount), .count(\.rankedCount),
-        .count(\.stamp))
+        .count(\.stamp), .value(\.reserved))
 }
 
 /// Operation 124 stores or deletes a run, with its indexes.
@@ -130,6 +153,16 @@ struct DropRunsOperation: SimpleOperation, FieldCoded {
     }
 
     static let layout = Layout(Self.init, .fixed(\.leaderboard), .bytes(\.user))
+}
+
+/// Operation 126 counts a player's score that has changed nothing, without logging its value.
+struct UnchangedRunOperation: SimpleOperation, FieldCoded {
+    var tag: OperationTag { .unchangedRun }
+    let leaderboard: UInt32
+
+    func apply(to leaderboard: Leaderboard) { leaderboard.account?.counters.scoresUnchanged &+= 1 }
+
+    static let layout = Layout(Self.init(leaderboard:), .fixed(\.leaderboard))
 }
 
 extension Leaderboard {
@@ -191,9 +224,10 @@ extension Leaderboard {
     fileprivate func setRun(_ id: RunID, _ new: StoredRun?) {
         let old = storedRun(id)
         var tally = runTally
-        for case (let run?, let change) in [(old?.run, -1), (new?.run, 1)] where run.state.isWaiting {
-            if run.state == .pending { tally.pendingCount += change } else { tally.reviewCount += change }
-            if run.isRanked { tally.rankedCount += change }
+        for case (let stored?, let change) in [(old, -1), (new, 1)] where stored.run.state.isWaiting {
+            tally.reserved.add(stored.reserved, times: change)
+            if stored.run.state == .pending { tally.pendingCount += change } else { tally.reviewCount += change }
+            if stored.run.isRanked { tally.rankedCount += change }
         }
         if new?.run.state == .pending { tally.stamp += 1 }
         tally.lastNumber = max(tally.lastNumber, new?.number ?? 0)
@@ -204,6 +238,9 @@ extension Leaderboard {
             notes[RunNote.tally] = tally.encoded
         }
         if new?.run.attachmentByteCount ?? 0 == 0 { members.setEvidenceLink(nil, of: id) }
-        if old?.run.state.isWaiting == true, new?.run.state.isWaiting != true { recheckRuns() }
+        guard let run = old?.run, run.state.isWaiting, new?.run.state.isWaiting != true else { return }
+        // The others are counted when they are entered.
+        if !run.isRanked, new?.run.state != .accepted { account?.counters.scoresUnchanged &+= 1 }
+        recheckRuns()
     }
 }

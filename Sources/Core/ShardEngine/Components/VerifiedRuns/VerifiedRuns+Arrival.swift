@@ -26,11 +26,15 @@ extension VerifiedRuns {
         }
         if forecast.changesEntry {
             let stored = newRun(operation, arrival, in: whole, at: record.time)
-            let share = shard.quotas.share(of: operation.user, from: operation.network, in: whole, at: record.time)
+            var share = shard.quotas.share(of: operation.user, from: operation.network, in: whole, at: record.time)
+            share?.reserved = whole.runTally.reserved.holdings
             // Its indexes repeat the player's name.
-            let size = Holdings(storedBytes: stored.encoded.count + operation.user.count + 128)
-            try share?.require(size, keepingReserve: false)
-            try whole.account?.require(size)
+            var size = Holdings(storedBytes: stored.encoded.count + operation.user.count + 128)
+            size += shard.quotas.growth(by: operation, in: whole)
+            try share?.require(size, keepingReserve: size.entries > 0)
+            size.storedBytes += stored.reserved.attachmentBytes
+            // A player who needs no new entry keeps playing in a full game.
+            try whole.account?.require(size.combined(with: whole.runTally.reserved.holdings) { $0 > 0 ? $0 + $1 : 0 })
             let start = whole.members.notes.byteCount
             if forecast.needsVerdict {
                 try hold(stored, operation, isHidden: forecast.isHidden, within: share, in: whole, &record)
@@ -44,7 +48,10 @@ extension VerifiedRuns {
         } else {
             // Logging the score would give it an event, from which a strike or a replay could make an entry.
             outcome = forecast.outcome(ofUnchanged: operation.score)
+            shard.carryOut(UnchangedRunOperation(leaderboard: whole.number), into: &record)
         }
+        shard.reviews.checkPace(of: operation, in: whole, &record)
+        if whole.localMarks(of: Array(operation.user)) != 0 { outcome.isHidden = true }
         if whole.form.expires, forecast.targets[0].slot != nil {
             let (user, day) = (Array(operation.user), UInt16(clamping: whole.time(at: record.time).day))
             shard.carryOut(PostponeExpiryOperation(leaderboard: whole.number, user: user, day: day), into: &record)
@@ -84,8 +91,17 @@ extension VerifiedRuns {
             run.attributes.append(
                 .init(name: String(decoding: name, as: UTF8.self), value: String(decoding: value, as: UTF8.self)))
         }
-        return StoredRun(
+        var stored = StoredRun(
             run: run, number: number, terms: Array(operation.terms), lateSeasons: Array(operation.lateSeasons))
+        guard operation.isDeferred else { return stored }
+        let growth = shard.quotas.growth(by: operation, in: whole)
+        stored.reserved = RunReservation(
+            entries: growth.entries, entryBytes: max(0, growth.storedBytes),
+            attachmentBytes: run.attachmentByteCount * whole.parts(of: operation.attributes).count)
+        stored.formerValues = run.attributes.map {
+            String(decoding: whole.value(of: run.user, dimension: $0.name), as: UTF8.self)
+        }
+        return stored
     }
 
     /// Adds a run to the queue, within the limits of its player, their address and the leaderboard.
@@ -119,6 +135,9 @@ extension VerifiedRuns {
         let growth = rivals.isEmpty ? try share?.growth(by: operation, in: whole) : nil
         try openSeasons(awaiting: operation, in: whole, into: &record)
         if let growth { share?.charge(growth, in: whole) }
+        if case let count = stored.reserved.attachmentBytes, count > 0, replaced == nil {
+            share?.charge(attachmentBytes: count, in: whole, used: shard.attachments.attachmentBytes(of: whole))
+        }
         if let replaced {
             finish(replaced, as: .expired, reason: "A better run of this player is waiting.", in: whole, &record)
         } else {

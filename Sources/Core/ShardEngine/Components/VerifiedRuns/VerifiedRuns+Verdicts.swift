@@ -43,7 +43,7 @@ extension VerifiedRuns {
             let evidence = whole.members.evidence(of: id)
             guard let bytes = evidence.piece == nil ? evidence.bytes ?? [] : attachment else { return nil }
             guard evidence.piece == nil || bytes.count == run.attachmentByteCount else { throw .objection(.busy) }
-            do { try accept(stored, attachment: bytes, in: whole, &record) } catch {
+            do { try accept(whole.droppingOutdatedValues(of: stored), attachment: bytes, in: whole, &record) } catch {
                 if error == .objection(.busy) { throw error }
                 // A refusal would have the verifier try again, while the run holds its season.
                 finish(stored, as: .rejected, reason: error.reasonForPlayer, in: whole, &record)
@@ -95,11 +95,35 @@ extension VerifiedRuns {
         try shard.check(operation.attributes, whole, .promised)
         if whole.isHeld(operation.user) { throw .objection(.busy) }
         if whole.isStruck(operation) { throw .objection(.scoreStruck) }
-        if !operation.terms.isEmpty { try whole.checkTerms(of: operation) }
+        try whole.checkTerms(of: operation)
         guard whole.form.hasParts else { return }
         try shard.levels.admit(operation, to: whole, at: record.time)
         shard.dimensionValues.makeRoom(for: operation.attributes, in: whole, into: &record)
         try shard.requireParts(for: operation, of: whole)
+    }
+}
+
+extension Leaderboard {
+    /// A run without the player's dimensions that something newer has set, such as a change of clan while it waited.
+    fileprivate func droppingOutdatedValues(of stored: StoredRun) -> StoredRun {
+        var (current, user) = (stored, stored.run.user)
+        guard members.find(user) != nil else { return stored }
+        for (attribute, former) in zip(stored.run.attributes, stored.formerValues) {
+            let name = attribute.name
+            let present = String(decoding: value(of: user, dimension: name), as: UTF8.self)
+            guard present != attribute.value, form.definition.describesPlayer(name),
+                !form.isTournament || name != Tournament.cohortDimension
+            else { continue }
+            // Among accepted runs, the order of arrival decides.
+            let last = runIDs(in: .accepted, of: user).compactMap(storedRun).last {
+                $0.run.attributes.contains { $0.name == name }
+            }
+            let isFromLast = last?.run.attributes.contains(.init(name: name, value: present)) == true
+            if last?.number ?? 0 > stored.number || present != former && !isFromLast {
+                current.run.attributes.removeAll { $0.name == name }
+            }
+        }
+        return current
     }
 }
 

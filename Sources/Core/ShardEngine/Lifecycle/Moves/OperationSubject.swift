@@ -33,7 +33,8 @@ struct OperationSubject {
             .sealBackfill, .sealWithIdentity, .endSeason, .dropSeason, .dropSnapshot, .setEntries, .receipt:
             numbers = [try varint()]
         case .note, .claim, .membership, .reviewRules, .review, .hiding, .settle, .upgradeClaim, .rewrite, .strike,
-            .settleLevel, .contacts, .postponeExpiry, .attach, .unmark, .freeValues, .cleanUp, .run, .dropRuns:
+            .settleLevel, .contacts, .postponeExpiry, .attach, .unmark, .freeValues, .cleanUp, .run, .dropRuns,
+            .unchangedRun:
             numbers = [try reader.read()]
         case .redefine, .reschedule, .deleteLeaderboard: (numbers, redefines) = ([try varint()], true)
         case .draft, .trash: (numbers, redefines) = ([try reader.read()], true)

@@ -34,6 +34,20 @@ class RunResults(BoardTest):
     def await_result(self, **query: Any) -> None:
         eventually(lambda: self.do("GET /result", **DAY | query)["state"] == "settled")
 
+    def strike(self, user: str, score: int) -> None:
+        found = eventually(lambda: [each for each in self.do(f"GET /scores/{user}", limit=50)["scores"] if each["score"] == score])
+        self.do(f"PUT /strikes/{found[0]['id']}")
+
+    def replay(self, **changes: Any) -> None:
+        path = "/replays/" + self.do("POST /replays", changes)["id"]
+        self.do(f"POST {path}/adopt")
+        eventually(lambda: self.do(f"GET {path}")["state"] == "adopted")
+
+    def announced(self, kind: str) -> list[dict[str, str]]:
+        """The rewards by player in each event."""
+        events = eventually(lambda: self.node.ask("GET", f"/v1/events?leaderboard={self.board}&type={kind}.settled")["events"])
+        return [{place["user"]: place["reward"] for place in event["data"]["first"] if place.get("reward")} for event in events]
+
     def test_a_season_waits_for_its_only_score_through_restarts(self) -> None:
         self.start("only", dimensions=TRACKS, rewards=[{"name": "gold", "rank": 1}, {"name": "yeti", "rank": 1, "dimension": "track"}])
         run = self.finish("ann", 5, **ALPS)
@@ -84,11 +98,8 @@ class RunResults(BoardTest):
         self.decide(run, "reject")
         self.assertEqual(self.scores("sticks", **DAY), {"ann": 100, "eve": 10})
         self.play(eve=70)
-        found = eventually(lambda: [each for each in self.do("GET /scores/eve")["scores"] if each["score"] == 70])
-        self.do(f"PUT /strikes/{found[0]['id']}")
-        path = "/replays/" + self.do("POST /replays", {"windows": [{"name": name, "every": name} for name in ("day", "week")]})["id"]
-        self.do(f"POST {path}/adopt")
-        eventually(lambda: self.do(f"GET {path}")["state"] == "adopted")
+        self.strike("eve", 70)
+        self.replay(windows=[{"name": name, "every": name} for name in ("day", "week")])
         for window in (None, "day", "week"):
             self.assertEqual(self.scores("sticks", window=window), {"ann": 100, "eve": 10}, window)
 
@@ -107,11 +118,108 @@ class RunResults(BoardTest):
 
     def test_a_partial_restore_repeats_rejections(self) -> None:
         self.start("restored")
-        self.play(ann=100, eve=10)
+        self.play(ann=100, eve=10, cid=60)
         runs = [self.finish("eve", 50), self.finish("mal", 900), self.finish("bob", 200)]
         laurel(self.node.folder, self.node.admin, "backup", "copy", "--no-verify")
         for run, verdict in zip(runs, ("reject", "reject", "accept"), strict=True):
             self.decide(run, verdict)
+        # The strike leaves an unverified entry, whose run the backup lacks.
+        self.next_day()
+        self.play(ann=100)
+        self.finish("cid", 30)
+        self.strike("cid", 60)
+        self.assertEqual(self.scores("restored")["cid"], 30)
         laurel(self.node.folder, self.node.admin, "restore-part", "copy", "--project", "play", "--leaderboard", "restored", "--replace")
         self.assertEqual([self.state(run) for run in runs], ["rejected", "rejected", "pending"])
         self.assertEqual(self.scores("restored"), {"ann": 100, "eve": 10})
+
+    def test_many_replaced_scores_all_stay_void(self) -> None:
+        self.start("many")
+        self.play(ann=100, eve=1)
+        self.do("POST /clock", seconds=60)
+        for score in range(10, 45):
+            self.finish("eve", score)
+        self.play(eve=70)
+        self.strike("eve", 70)
+        self.assertEqual(self.scores("many"), {"ann": 100, "eve": 1})
+
+    def test_a_fallback_skips_an_excluded_build(self) -> None:
+        self.start("builds")
+        self.play(ann=100)
+        self.submit("builds", "eve", 10, build="1.4")
+        runs = [self.finish(user, 50) for user in ("eve", "bob", "cid")]
+        self.submit("builds", "bob", 20, build="1.4")
+        self.submit("builds", "cid", 20, build="1.5")
+        self.replay(builds={"refused": ["1.4"]})
+        for run in runs:
+            self.decide(run, "reject")
+        self.assertEqual(self.scores("builds"), {"ann": 100, "cid": 20})
+
+    def test_a_result_is_held_until_its_winners_have_verdicts(self) -> None:
+        self.start("held", rewards=[{"name": "gold", "rank": 1}, {"name": "tin", "rank": 2}])
+        self.play(ann=100, zoe=95, bob=80, cid=70)
+        run = self.finish("eve", 90)
+        for user in ("ann", "zoe"):
+            self.do(f"PUT /hidden/{user}")
+        eventually(lambda: self.state(run) == "pending")
+        self.next_day()
+        eventually(lambda: self.do("POST /clock", seconds=4 * 86400) and self.claim("bob") == "claims_held")
+        self.node.restart(orderly=True)
+        self.decide(run, "reject")
+        self.assertEqual(self.announced("season"), [{"bob": "gold", "cid": "tin"}])
+
+    def test_a_confirmation_and_the_event_of_a_level_wait_for_verdicts(self) -> None:
+        self.start("confirmed", dimensions=TRACKS, hold_claims="confirmation",
+                   rewards=[{"name": "gold", "rank": 1}, {"name": "yeti", "rank": 1, "dimension": "track"}])
+        self.submit("confirmed", "ann", 100, **ALPS)
+        runs = self.finish("bob", 90), self.finish("cid", 80, **ALPS)
+        self.next_day()
+        eventually(lambda: self.claim("ann") == "claims_held")
+        self.do("PUT /hidden/ann")
+        self.assertEqual(self.node.on("confirmed", "POST /result/confirm", **DAY).get("code"), "claims_held")
+        self.decide(runs[0], "accept")
+        self.do("POST /result/confirm", **DAY)
+        self.assertEqual(self.announced("season"), [{"bob": "gold"}])
+        self.decide(runs[1], "accept")
+        self.assertEqual(self.announced("level"), [{"cid": "yeti"}])
+
+    def test_a_rejection_frees_no_place_that_was_paid(self) -> None:
+        self.start("paid")
+        self.play(ann=100, bob=80)
+        run = self.finish("eve", 90)
+        self.do("PATCH", {"runs": None})
+        self.do("PUT /hidden/ann")
+        self.next_day()
+        self.await_result()
+        self.assertEqual([self.claim("eve"), self.decide(run, "reject"), self.claim("bob")], ["gold", "rejected", "no_reward"])
+        self.assertEqual(self.scores("paid"), {"bob": 80})
+
+    def test_a_snapshot_has_no_rewards_and_neither_waiting_nor_rejected_runs(self) -> None:
+        self.start("past", windows=[{"name": "day", "every": "day", "snapshots": 2}], rewards=[])
+        self.assertIn("without snapshots", str(self.node.on("past", "PATCH", {"rewards": [{"name": "gold", "rank": 1, "window": "day"}]})))
+        self.play(ann=100, eve=10)
+        runs = self.finish("bob", 200), self.finish("eve", 50)
+        self.next_day()
+        self.decide(runs[0], "accept")
+        self.decide(runs[1], "reject")
+        self.assertEqual(self.scores("past", **DAY), {"ann": 100, "eve": 10})
+
+    def test_standings_wait_after_an_early_end(self) -> None:
+        self.start("early", dimensions=TRACKS, standings={"dimension": "track", "by": "sum"},
+                   rewards=[{"name": "cup", "rank": 1, "standings": True}])
+        self.submit("early", "ann", 5, **ALPS)
+        run = self.finish("bob", 9, **ALPS)
+        self.do("POST /seasons/end", **DAY)
+        self.next_day()
+        self.decide(run, "accept")
+        self.assertEqual(self.announced("standings"), [{"bob": "cup"}])
+
+    def test_a_player_rejoins_a_league_after_their_verdict(self) -> None:
+        self.start("league", tournament={"cohort_size": 3, "leagues": {"names": ["tin", "gold"], "promote": 1}})
+        self.play(ann=5, cid=1)
+        run = self.finish("bob", 9)
+        self.next_day()
+        self.assertEqual(self.node.on("league", "PUT /tournament/players/bob").get("code"), "season_not_final")
+        self.assertEqual(self.do("PUT /tournament/players/cid")["me"]["league"], "tin")
+        self.decide(run, "accept")
+        self.assertEqual([self.do(f"PUT /tournament/players/{user}")["me"]["league"] for user in ("bob", "ann")], ["gold", "tin"])

@@ -22,13 +22,17 @@ struct RunResultTests {
         try harness.enter("ann", 100, attributes: [("track", "alps")])
     }
 
-    @Test("A season and its level wait for a run, even from disk, and close after its verdict")
+    @Test("A season and its level wait for a run, even from disk, but not for a late one")
     func overtime() throws {
+        let start = harness.now
         try play("bob", 200)
         harness.checkpoint()
         try harness.restart()
         try work(afterDays: 1)
         #expect(try boards().map { $0.seasons[0].isClosed } == [false, false])
+        try play("cid", 300, at: start)
+        try decide(.accept)
+        #expect(try boards().map { $0.seasons[0].isClosed } == [true, true])
         try decide(.accept)
         #expect(try boards().map { $0.seasons[0].closing.entryCount } == [2, 2])
         #expect(try harness.replayed().stateHash() == harness.stateHash())
@@ -66,9 +70,9 @@ struct RunResultTests {
         #expect(try boards()[0].runTally.pendingCount == 40)
     }
 
-    private func play(_ user: String, _ score: Int64, on track: String = "alps") throws {
+    private func play(_ user: String, _ score: Int64, on track: String = "alps", at time: Timestamp? = nil) throws {
         var batch = SubmissionBatch([Entrant(user: user, score: [.integer(score)], attributes: [("track", track)])])
-        batch.offlineSecondsMax = 60
+        (batch.offlineSecondsMax, batch.submissions[0].at) = (7 * 86_400, time)
         _ = try harness.submit(batch)
         harness.commit()
     }

@@ -22,6 +22,56 @@ struct UnverifiedScore: FieldCoded {
         Self.init, .value(\.run), .bytes(\.user), .value(\.score), .time(\.at), .value(\.levels), .value(\.seasons))
 }
 
+/// A player's entry in one ranking. As a note, it is their best verified or trusted score behind an unverified entry.
+struct RankedEntry: FieldCoded {
+    var level: FeedEvent.Dimension?
+    var season: SeasonName?
+    var entry: StoredEntry?
+    /// Empty if the score named none, or was copied.
+    var build = ""
+    /// The real time at which it was copied from a ranking, which doesn't know its build.
+    var copiedAt: Timestamp?
+
+    func key(of user: [UInt8]) -> [UInt8] {
+        Note.key(Note.trustedEntries, user) + IDHash(of: RankedEntry(level: level, season: season).encoded).encoded
+    }
+
+    static let layout = Layout(
+        Self.init, .optional(\.level), .optional(\.season), .optional(\.entry), .text(\.build),
+        .optionalTime(\.copiedAt))
+}
+
+/// A player's unverified scores whose evidence was freed.
+struct SupersededScores: FieldCoded {
+    private static let countMax = 32
+
+    var latest: [StoredEntry] = []
+    /// Of the others, only the span of their times is known.
+    var from = Timestamp.never
+    var through = Timestamp(milliseconds: .min)
+
+    func spans(_ time: Timestamp) -> Bool { from <= time && time <= through }
+
+    mutating func append(_ score: UnverifiedScore) {
+        latest.append(StoredEntry(score: score.score, at: score.at))
+        guard latest.count > Self.countMax else { return }
+        let time = latest.removeFirst().at
+        (from, through) = (min(from, time), max(through, time))
+    }
+
+    static let layout = Layout(Self.init, .value(\.latest), .time(\.from), .time(\.through))
+}
+
+/// A ranking of a closed season that pays and announces no rewards until its winners have verdicts.
+struct WithheldResult: FieldCoded {
+    var season: SeasonName
+    var scope: RewardScope
+
+    var key: [UInt8] { Note.withheldResults + IDHash(of: encoded).encoded }
+
+    static let layout = Layout(Self.init, .value(\.season), .value(\.scope))
+}
+
 /// A season that stays open after its grace period, for the sake of its runs.
 struct Overtime: FieldCoded {
     var season: SeasonName
@@ -68,6 +118,8 @@ final class RunCheck {
     var closed: [SeasonName] = []
     var sweep = Pass()
     var nextToSweep = Note.unverifiedScores
+    var release = Pass()
+    var nextToRelease = Note.withheldResults
     /// Runs whose prizes were withheld.
     var winners: [RunID] = []
 }
@@ -75,11 +127,16 @@ final class RunCheck {
 extension Note {
     static let unverifiedScores: [UInt8] = [0xE6]
     static let trustedEntries: [UInt8] = [0xE7]
-    /// Hashes of a player's latest unverified scores whose evidence was freed.
     static let supersededScores: [UInt8] = [0xE8]
     static let overtimes: [UInt8] = [0xE9]
     /// The IDs of runs that were rejected after they had been entered.
     static let rejectedScores: [UInt8] = [0xEA]
+    static let withheldResults: [UInt8] = [0xEB]
+
+    /// The prefix of an index of waiting runs. Their late seasons and their number follow.
+    static func waitingRuns(at time: Timestamp) -> [UInt8] {
+        [0xEC] + withUnsafeBytes(of: max(time.milliseconds, 0).bigEndian) { Array($0) }
+    }
 
     static func key(_ letter: [UInt8], _ user: [UInt8], _ score: Score? = nil, at time: Timestamp? = nil) -> [UInt8] {
         var writer = ByteWriter()
@@ -87,6 +144,23 @@ extension Note {
         score?.write(to: &writer)
         if let time { writer.write(time.milliseconds) }
         return letter + writer.bytes
+    }
+}
+
+extension Notes {
+    func supersededScores(of user: [UInt8]) -> SupersededScores {
+        decoded(Note.key(Note.supersededScores, user)) ?? SupersededScores()
+    }
+
+    /// Whether an entry's score was rejected, or may never have been verified.
+    func distrusts(_ entry: StoredEntry, of user: [UInt8]) -> Bool {
+        let superseded = supersededScores(of: user)
+        if superseded.spans(entry.at) || superseded.latest.contains(StoredEntry(score: entry.score, at: entry.at)) {
+            return true
+        }
+        return [Note.unverifiedScores, Note.rejectedScores].contains {
+            contains(prefix: Note.key($0, user, entry.score, at: entry.at))
+        }
     }
 }
 
@@ -105,16 +179,20 @@ extension Leaderboard {
     }
 
     /// Whether strikes and replays must skip a score of the history, because it was rejected or can't be verified any more.
-    func isVoid(_ score: Score, at time: Timestamp, of user: [UInt8]) -> Bool {
+    ///
+    /// - Parameter owner: this leaderboard or the level that is being counted
+    func isVoid(_ score: Score, at time: Timestamp, of user: [UInt8], in owner: Leaderboard) -> Bool {
         guard hasVoidScores, let score = try? typed(score) else { return false }
         let key = Note.key(Note.unverifiedScores, user, score, at: time)
         if members.notes.contains(prefix: key) { return false }
-        var isVoid = verifiesRuns && supersededScores(of: user).contains(IDHash(of: key))
+        let superseded = verifiesRuns ? members.notes.supersededScores(of: user) : SupersededScores()
+        // A replay may have changed the decimals since.
+        var isVoid = superseded.latest.contains { $0.at == time && (try? typed($0.score)) == score }
+        if superseded.spans(time), !vouches(for: score, at: time, of: user, in: owner) { return true }
         let prefix = Note.key(Note.rejectedScores, user)
         members.notes.forEachNote(withPrefix: prefix) { key, _ in
             var reader = ByteReader(UnsafeRawBufferPointer(rebasing: key.dropFirst(prefix.count)))
             guard let rejected = try? Score(from: &reader), (try? reader.readTime()) == time else { return }
-            // A replay may have changed the decimals since.
             if (try? typed(rejected)) == score { isVoid = true }
         }
         return isVoid
@@ -126,8 +204,40 @@ extension Leaderboard {
                 || members.notes.contains(prefix: Note.supersededScores))
     }
 
-    func supersededScores(of user: [UInt8]) -> [IDHash] {
-        members.notes.decoded(Note.key(Note.supersededScores, user)) ?? []
+    /// Whether a score without a mark is an entry or a fallback, or was an entry when it was struck.
+    private func vouches(for score: Score, at time: Timestamp, of user: [UInt8], in owner: Leaderboard) -> Bool {
+        var entries = strikeResults(of: user).filter { $0.subject.score.at == time }.flatMap(\.changes).map(\.before)
+        let seasons: [SeasonName?] = owner.slots(at: time).filter { !$0.isDraft }.map { $0.name }
+        for season in seasons + [nil] {
+            let key = RankedEntry(level: owner.rankedLevel, season: season).key(of: user)
+            entries += [owner.storedEntry(of: user, in: season), (members.notes.decoded(key) as RankedEntry?)?.entry]
+        }
+        return entries.contains { $0?.score == score && $0?.at == time }
+    }
+
+    /// Whether a waiting run counts in a season. It decodes none.
+    func hasWaitingRun(in slot: SeasonSlot) -> Bool {
+        let end = Note.waitingRuns(at: slot.season.end ?? .never)
+        var isFound = false
+        members.notes.forEach(from: Note.waitingRuns(at: slot.season.start)) { key, _ in
+            guard key.lexicographicallyPrecedes(end) else { return false }
+            isFound = true
+            _ = forEachAttribute(in: .init(rebasing: key.dropFirst(end.count).dropLast(8))) { window, _ in
+                if window.elementsEqual(slot.window.utf8) { isFound = false }
+            }
+            return !isFound
+        }
+        return isFound
+    }
+
+    /// Whether a verdict may still improve a player's place in their last season of a tournament.
+    func awaitsRun(of user: [UInt8], inLastSeasonOf window: String) -> Bool {
+        guard hasRuns(of: user), let seat = self[Note.seat(of: user)],
+            let slot = index(ofSeason: seat.season, window: window).map({ seasons[$0] }), !slot.isClosed
+        else { return false }
+        return numberedRuns(in: [.pending, .review], of: user).contains {
+            storedRun($0.id).map { !$0.run.isRanked && slot.season.contains($0.run.at) } ?? false
+        }
     }
 
     /// Whether a place in a closed season lacks a verdict. If so, due work asks for one.
@@ -166,17 +276,17 @@ extension Leaderboard {
     /// Call this when entries may have moved up or gone, or a run has stopped waiting.
     func recheckRuns() {
         guard !isPlainSet, !isResting, let check = members.runCheck else { return }
-        (check.search.isWanted, check.sweep.isWanted) = (true, true)
+        (check.search.isWanted, check.sweep.isWanted, check.release.isWanted) = (true, true, true)
         enlist()
     }
 
     /// The real time of the next step of `runCheck`.
     var nextRunCheck: Timestamp? {
         guard hasNotes, kind == .leaderboard, let letter = members.notes.firstKey(from: Note.unverifiedScores)?.first,
-            letter <= Note.overtimes[0]
+            letter <= Note.overtimes[0] || members.notes.contains(prefix: Note.withheldResults)
         else { return nil }
         guard let check = members.runCheck, check.winners.isEmpty else { return createdAt }
-        return min(check.search.due, check.sweep.due).orNil
+        return min(check.search.due, check.sweep.due, check.release.due).orNil
     }
 
     /// Checkpoints store only `nextDue`, since loading a leaderboard for a check would make another one due.

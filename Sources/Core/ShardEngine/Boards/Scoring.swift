@@ -121,7 +121,8 @@ extension Leaderboard {
     }
 
     /// Whether a score counts under no rules at all.
-    func disregards(_ event: ReplayedEvent) -> Bool {
-        !event.id.isEmpty && isStruck(event.id) || isVoid(event.score, at: event.at, of: event.user)
+    func disregards(_ event: ReplayedEvent, in owner: Leaderboard) -> Bool {
+        !event.id.isEmpty && isStruck(event.id)
+            || event.override == nil && isVoid(event.score, at: event.at, of: event.user, in: owner)
     }
 }

@@ -53,7 +53,7 @@ extension Shard {
                 let expires = leaderboard.form.expires || leaderboard.form.definition.expiry.seasonsKept != nil
                 if expires, let whole = missingWhole(whole(of: leaderboard.key)) { return [whole] }
                 return results.missingForLevelPass(of: leaderboard, at: now, pinning: &pinned)
-                    + runs.missingForCheck(of: leaderboard, at: now)
+                    + runs.missingForCheck(of: leaderboard, at: now, pinning: &pinned)
             case nil: return []
             }
         }

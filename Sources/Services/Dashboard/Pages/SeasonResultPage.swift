@@ -163,6 +163,8 @@ struct SeasonResultPage: DashboardPage {
                 : closure
             let next = result.hold == .confirmation ? " The result can then be confirmed here." : ""
             return "The season has ended, \(wait).\(next) <a href=\"\(path)?\(board.query)\">Check again</a>"
+        case .held where result.hold == nil:
+            return "Claims are waiting for verdicts on <a href=\"\(runsPath(of: id))\">the winners’ runs</a>."
         case .held:
             let reviews: HTML = "<a href=\"\(home)/review\">\(Words.count(result.openReviewCount, "open review"))</a>"
             return result.hold == .reviews

@@ -64,7 +64,7 @@ struct PlayerTally {
         firstArrival = min(firstArrival, event.arrivedAt)
         let state = recount.draft.state
         var isRefused = state.hasExclusion && !state.isAdopted && state.exclusions.last?.refuses(event) == true
-        let isStruck = recount.whole.disregards(event)
+        let isStruck = recount.whole.disregards(event, in: recount.leaderboard)
         for target in recount.targets(of: event) {
             var ranking = rankings[target.ranking] ?? Ranking(lacksBeginning: target.isFirst == false, own: target.own)
             if ranking.mayHaveLeft, target.isFirst ?? event.isFirst { ranking = Ranking(own: target.own) }

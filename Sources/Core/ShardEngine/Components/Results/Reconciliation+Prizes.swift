@@ -60,6 +60,9 @@ extension Reconciliation {
             claimants.allSatisfy({ holdTheirPlaces($1, in: $0, seasonAt: index, as: payout.copy) })
         else { return withdrawRewards(of: slot.name, &record) }
         shard.note(slot.note.result, paid.result, in: whole, &record)
+        if let result = paid.result, result.settlement == nil, result.hold == nil {
+            shard.results.withhold(.leaderboard, of: slot, in: whole, &record)
+        }
         let waits = paid.result?.settlement == nil && paid.result?.hold == .reviews
         let wait: ReviewWait? = waits ? ReviewWait(window: slot.window, season: slot.season.id) : nil
         shard.note(Note.reviewWait(of: slot.note), wait, in: whole, &record)

@@ -83,6 +83,18 @@ extension Results {
         return board.map { Standings($0, as: scope, ofSeasonAt: index, in: whole) }
     }
 
+    /// Names the winners of a level or of the standings, once they all have verdicts.
+    func announce(
+        _ standings: Standings, _ settlement: Settlement, of slot: Leaderboard.SeasonSlot, in whole: Leaderboard,
+        _ record: inout RecordBuilder
+    ) {
+        let settled = standings.settled(settlement)
+        if standings.hasWithheldPrize { return withhold(settled.scope, of: slot, in: whole, &record) }
+        let identity = whole.identity(of: settled.scope, in: slot)
+        shard.carryOut(
+            SettleLevelOperation(leaderboard: whole.number, identity: identity, settled: settled), into: &record)
+    }
+
     /// Returns whether the pass is complete.
     private func advance(
         _ start: LevelPass, in whole: Leaderboard, _ record: inout RecordBuilder,
@@ -107,10 +119,7 @@ extension Results {
             } else if let settlement = result.settlement, season.hasRewards(in: scope),
                 let standings = standings(of: scope, inSeasonAt: index, of: whole, at: record.time)
             {
-                let (identity, settled) = (whole.identity(of: scope, in: season.slot), standings.settled(settlement))
-                shard.carryOut(
-                    SettleLevelOperation(leaderboard: whole.number, identity: identity, settled: settled), into: &record
-                )
+                announce(standings, settlement, of: season.slot, in: whole, &record)
             }
             visited = pass
         }

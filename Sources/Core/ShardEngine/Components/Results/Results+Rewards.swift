@@ -45,6 +45,12 @@ extension Results {
             throw .objection(standings?.hasWithheldPrize == true ? .claimsHeld : .noReward)
         }
         let leaderboard = try shard.defined(key, at: record.time)
+        // A rejection would move the next player into this place.
+        if leaderboard.hasUnverifiedScores, selected.scope != .leaderboard,
+            leaderboard.members.notes[WithheldResult(season: slot.name, scope: selected.scope).key] != nil
+        {
+            throw .objection(.claimsHeld)
+        }
         if leaderboard.holdsClaim(of: user, in: slot) { throw .objection(.claimsHeld) }
         (claim.claimedAt, claim.requestKey) = (selected.now, requestKey)
         shard.carryOut(

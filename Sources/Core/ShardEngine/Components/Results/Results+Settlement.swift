@@ -14,6 +14,7 @@ extension Results {
         guard let index = selected.index else { throw .unknownSeason }
         guard selected.state == .held else { return false }
         settleResult(ofSeasonAt: index, by: .moderator, in: selected.leaderboard, into: &record)
+        if selected.state == .held { throw .objection(.claimsHeld) }
         return true
     }
 
@@ -43,7 +44,33 @@ extension Results {
         if leaderboard[key] != wait { shard.note(key, wait, in: leaderboard, &record) }
     }
 
-    /// Precondition: the season is in memory.
+    /// Settles or announces a result, unless a winner still lacks a verdict. Precondition: its pieces are loaded.
+    func release(_ withheld: WithheldResult, in whole: Leaderboard, into record: inout RecordBuilder) {
+        guard let index = whole.index(ofSeason: withheld.season.id, window: withheld.season.window),
+            let result = whole[whole.seasons[index].note.result],
+            let standings = standings(of: withheld.scope, inSeasonAt: index, of: whole, at: record.time)
+        else { return shard.removeNotes(withheld.key, of: whole, &record) }
+        _ = standings.settled(Settlement(at: result.closedAt, cause: .closing))
+        if standings.hasWithheldPrize { return }
+        shard.removeNotes(withheld.key, of: whole, &record)
+        switch (withheld.scope == .leaderboard, result.settlement) {
+        case (false, let settlement?): announce(standings, settlement, of: whole.seasons[index], in: whole, &record)
+        case (true, nil) where result.hold == .reviews:
+            settleUnlessReviewsAreOpen(seasonAt: index, by: .reviews, in: whole, into: &record)
+        case (true, nil) where result.hold == nil:
+            settleResult(ofSeasonAt: index, by: .closing, in: whole, into: &record)
+        default: break
+        }
+    }
+
+    func withhold(
+        _ scope: RewardScope, of slot: Leaderboard.SeasonSlot, in whole: Leaderboard, _ record: inout RecordBuilder
+    ) {
+        let withheld = WithheldResult(season: slot.name, scope: scope)
+        shard.setNote(withheld.key, withheld.encoded, in: whole, &record)
+    }
+
+    /// Leaves it held if a winner lacks a verdict, since its event comes only once. Precondition: the season is in memory.
     func settleResult(
         ofSeasonAt index: Int, by cause: Settlement.Cause, in leaderboard: Leaderboard, into record: inout RecordBuilder
     ) {
@@ -52,6 +79,11 @@ extension Results {
             preconditionFailure("the season must be loaded first")
         }
         let settled = standings.settled(Settlement(at: leaderboard.time(at: record.time), cause: cause))
+        if standings.hasWithheldPrize {
+            if cause == .moderator { return }
+            withhold(.leaderboard, of: slot, in: leaderboard, &record)
+            return shard.note(Note.reviewWait(of: slot.note), nil, in: leaderboard, &record)
+        }
         shard.carryOut(
             SettleOperation(
                 leaderboard: leaderboard.number, identity: leaderboard.identity(of: slot), settled: settled),

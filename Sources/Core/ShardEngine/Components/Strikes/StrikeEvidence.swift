@@ -55,7 +55,7 @@ struct StrikeEvidence {
 
     /// A rejection changes the all-time entry without an event, which explains the next gap.
     private mutating func accountForVoidScores(in whole: Leaderboard) {
-        let void = scores.filter { whole.isVoid($0.score, at: $0.at, of: user) }
+        let void = scores.filter { $0.override == nil && whole.isVoid($0.score, at: $0.at, of: user, in: whole) }
         voided = Set(void.map(\.id))
         let values = Set<Score?>(void.map { $0.score })
         gaps = gaps.filter { !values.contains(scores[$0 - 1].result) }
@@ -80,6 +80,11 @@ struct StrikeEvidence {
         throws(ScoreError) -> StoredEntry?
     {
         let scoring = ranking.leaderboard.scoring(of: ranking.slot)
+        var voided = voided
+        // The score that holds an entry can always be struck.
+        for score in scores where !voided.isEmpty && score.at == current?.at {
+            if scoring.counted(score)?.score == current?.score { voided.remove(score.id) }
+        }
         guard let target = scoring.counted(target), target.receivedAt > cutoff, !voided.contains(target.id) else {
             return current
         }
@@ -114,7 +119,7 @@ struct StrikeEvidence {
 
     /// Whether an entry that was inferred from an incomplete history would pass off a rejected or unverified score as trusted.
     private func hasLostItsRun(_ entry: StoredEntry, in whole: Leaderboard) -> Bool {
-        if whole.isVoid(entry.score, at: entry.at, of: user) { return true }
+        if whole.isVoid(entry.score, at: entry.at, of: user, in: whole) { return true }
         return [Note.rejectedScores, Note.unverifiedScores].contains {
             whole.members.notes.contains(prefix: Note.key($0, user, entry.score))
         } && !scores.contains { $0.score == entry.score && $0.at == entry.at }

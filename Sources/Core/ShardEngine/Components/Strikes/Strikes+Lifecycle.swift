@@ -42,7 +42,8 @@ extension Reconciliation {
         for result in results where !whole.isStruck(result.subject.score.id) {
             var struck = result.subject
             let isRolledBack = struck.score.receivedAt > shard.time
-            let isRepeated = isRolledBack ? !committed.contains(struck.user) : rewriteEntries(as: result, &record)
+            let isRepeated =
+                isRolledBack ? !committed.contains(struck.user) : rewriteEntries(as: result, from: notes, &record)
             guard isRepeated else {
                 hideForStrike(struck.user, &record)
                 continue
@@ -57,8 +58,8 @@ extension Reconciliation {
     }
 
     /// Gives the player the entries that the strike left. False if the strike doesn't say what replaces the score,
-    /// because a later score or other rules had done so by then.
-    private func rewriteEntries(as result: StrikeResult, _ record: inout RecordBuilder) -> Bool {
+    /// because a later score or other rules had done so by then, or if the backup lacks the run of an unverified replacement.
+    private func rewriteEntries(as result: StrikeResult, from notes: Notes, _ record: inout RecordBuilder) -> Bool {
         let (user, score) = (result.subject.user, result.subject.score)
         var rewrites: [(ranking: AffectedRanking, entry: StoredEntry?)] = []
         for ranking in shard.strikes.rankings(affectedBy: score, of: whole) {
@@ -70,6 +71,9 @@ extension Reconciliation {
             if let after = change.after {
                 guard after.score.count == entry.score.count, [0, entry.values.count].contains(after.values.count)
                 else { return false }
+                if notes.distrusts(after, of: user), whole.unverifiedScores(of: user, matching: after).isEmpty {
+                    return false
+                }
             }
             rewrites.append((ranking, change.after))
         }

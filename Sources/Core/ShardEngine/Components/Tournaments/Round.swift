@@ -72,6 +72,10 @@ struct Round {
     func newSeat(for user: [UInt8], match: [UInt8]?) throws(Refusal) -> Seating {
         guard now < rules.endOfJoining(season) else { throw .objection(.joiningClosed) }
         try requireRoom(for: 1)
+        // The new seat would fix their league without the run.
+        if rules.leagues != nil, leaderboard.awaitsRun(of: user, inLastSeasonOf: rules.window) {
+            throw .objection(.seasonNotFinal)
+        }
         var seat = Seat(season: season.id, seasonStart: season.start, joinedAt: now, league: nextLeague(of: user))
         guard let size = rules.cohortSize else { return Seating(seat: seat, isNew: true) }
         let key = note.openCohort(

@@ -45,16 +45,25 @@ extension VerifiedRuns {
             // The search may have used the closing's room.
             if record.operationCount > count, !record.hasRoomForDueWork { owner.recheckRuns() }
         }
-        guard check?.search.due ?? .never != .never || hasWaitingRun(in: slot, of: owner) else { return false }
+        guard check?.search.due ?? .never != .never || owner.hasWaitingRun(in: slot) else { return false }
         let rule = owner.form.definition.contest.runs?.verification ?? RunRule.Verification()
         setOvertime(until: now.advanced(by: .seconds(rule.waitSeconds)), of: slot, in: owner, &record)
         return true
     }
 
     /// The pieces to load for the next `check` or `postpones`.
-    func missingForCheck(of owner: Leaderboard, at now: Timestamp) -> [MissingPiece] {
+    func missingForCheck(of owner: Leaderboard, at now: Timestamp, pinning pinned: inout [Members]) -> [MissingPiece] {
         if owner.kind.isPart { return missingWhole(of: owner).map { [$0] } ?? [] }
-        guard owner.nextRunCheck != nil, owner.runCheck.search.due <= now else { return [] }
+        guard owner.nextRunCheck != nil else { return [] }
+        let next = owner.runCheck.release.due <= now ? owner.nextToRelease : nil
+        // Folding a level would drop the season that is loaded for this.
+        if case .level(let name, let value)? = next?.scope,
+            let part = loadedPart(of: .init(name: name, value: value), in: owner)
+        {
+            pinned.append(part.members)
+        }
+        let pieces = missing(toRelease: next, in: owner, at: now)
+        guard pieces.isEmpty, owner.runCheck.search.due <= now else { return pieces }
         let numbers = owner.runCheck.search.stepCount > 0 ? owner.runCheck.owners : ownersToSearch(of: owner)
         return numbers.suffix(Self.searchedPartCountMax).compactMap(shard.missing(numbered:))
     }
@@ -64,6 +73,7 @@ extension VerifiedRuns {
         guard whole.nextRunCheck ?? .never <= record.time, record.hasRoomForDueWork else { return 0 }
         let check = whole.runCheck
         var hasProgress = !check.winners.isEmpty
+        if check.release.due <= record.time, release(in: whole, &record) { hasProgress = true }
         while record.hasRoomForDueWork, !check.winners.isEmpty {
             promote(check.winners.removeFirst(), in: whole, &record)
         }
@@ -83,7 +93,7 @@ extension VerifiedRuns {
         if check.search.beginStep() {
             (check.owners, check.rankings, check.offset) = (ownersToSearch(of: whole), nil, 0)
             check.finished = whole.overtimes.map(\.season).filter { name in
-                whole.slot(named: name).map { $0.isClosed || !hasWaitingRun(in: $0, of: whole) } ?? true
+                whole.slot(named: name).map { $0.isClosed || !whole.hasWaitingRun(in: $0) } ?? true
             }
             check.closed = check.finished.filter { whole.slot(named: $0)?.isClosed != false }
         }
@@ -103,8 +113,7 @@ extension VerifiedRuns {
         for overtime in whole.overtimes where check.finished.contains(overtime.season) {
             if check.closed.contains(overtime.season) {
                 shard.removeNotes(overtime.key, of: whole, &record)
-            } else if let slot = whole.slot(named: overtime.season), !slot.isClosed, !hasWaitingRun(in: slot, of: whole)
-            {
+            } else if let slot = whole.slot(named: overtime.season), !slot.isClosed, !whole.hasWaitingRun(in: slot) {
                 setOvertime(until: min(overtime.until, whole.time(at: record.time)), of: slot, in: whole, &record)
             }
         }
@@ -181,12 +190,28 @@ extension VerifiedRuns {
         }
     }
 
-    private func hasWaitingRun(in slot: Leaderboard.SeasonSlot, of whole: Leaderboard) -> Bool {
-        [Run.State.pending, .review].contains { state in
-            whole.runIDs(in: state).contains { id in
-                whole.storedRun(id).map { counts($0, in: slot, of: whole) } ?? false
-            }
+    /// Looks at one withheld result. Returns false if it waits for its rankings to be loaded.
+    private func release(in whole: Leaderboard, _ record: inout RecordBuilder) -> Bool {
+        let (check, next) = (whole.runCheck, whole.nextToRelease)
+        guard missing(toRelease: next, in: whole, at: record.time).isEmpty else { return false }
+        _ = check.release.beginStep()
+        if let next {
+            shard.results.release(next, in: whole, into: &record)
+            check.nextToRelease = next.key + [0]
+            record.work += 16
         }
+        if whole.nextToRelease == nil {
+            check.nextToRelease = Note.withheldResults
+            check.release.finish(at: record.time, restingPerStep: .milliseconds(100))
+        }
+        return true
+    }
+
+    private func missing(toRelease result: WithheldResult?, in whole: Leaderboard, at now: Timestamp) -> [MissingPiece]
+    {
+        guard let result, let slot = whole.slot(named: result.season) else { return [] }
+        if result.scope == .leaderboard { return whole.missingBoards(of: [slot]) }
+        return shard.missing(for: whole.key, slot.selector(result.scope), now: now)
     }
 
     private func counts(_ stored: StoredRun, in slot: Leaderboard.SeasonSlot, of whole: Leaderboard) -> Bool {
@@ -226,6 +251,12 @@ extension VerifiedRuns {
 extension Leaderboard {
     fileprivate var overtimes: [Overtime] {
         members.notes.values(withPrefix: Note.overtimes).map { Note.value(validated: $0) }
+    }
+
+    fileprivate var nextToRelease: WithheldResult? {
+        guard let key = members.notes.firstKey(from: runCheck.nextToRelease), key.starts(with: Note.withheldResults)
+        else { return nil }
+        return members.notes.decoded(key)
     }
 
     fileprivate func slot(named name: SeasonName) -> SeasonSlot? {

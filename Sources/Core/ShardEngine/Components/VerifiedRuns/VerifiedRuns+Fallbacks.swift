@@ -1,23 +1,8 @@
 import Leaderboards
 import ShardModel
 
-/// A player's entry in one ranking. As a note, it is their best verified or trusted score behind an unverified entry.
-struct RankedEntry: FieldCoded {
-    var level: FeedEvent.Dimension?
-    var season: SeasonName?
-    var entry: StoredEntry?
-
-    func key(of user: [UInt8]) -> [UInt8] {
-        Note.key(Note.trustedEntries, user) + IDHash(of: RankedEntry(level: level, season: season).encoded).encoded
-    }
-
-    static let layout = Layout(Self.init, .optional(\.level), .optional(\.season), .optional(\.entry))
-}
-
 // Keeps track of unverified entries, and of what replaces them after a rejection.
 extension VerifiedRuns {
-    private static let supersededCountMax = 32
-
     /// The entries that a score may replace. Nil if neither it nor any of the player's earlier scores is unverified.
     func entries(before operation: SubmissionOperation, in whole: Leaderboard, isUnverified: Bool) -> [RankedEntry]? {
         guard isUnverified || whole.hasUnverifiedScores else { return nil }
@@ -39,17 +24,18 @@ extension VerifiedRuns {
         guard let before else { return }
         let new = describe(operation, as: id, in: whole)
         var replaced: [UnverifiedScore] = []
-        for old in before {
+        for var old in before {
             let holders = old.entry.map { whole.unverifiedScores(of: new.user, matching: $0, on: old.level) } ?? []
             for holder in holders where !replaced.contains(where: { $0.run == holder.run }) { replaced.append(holder) }
             if id != nil, holders.isEmpty, new.matches(entry(of: new.user, in: old, of: whole)) {
+                old.copiedAt = record.time
                 keep(old, of: new.user, in: whole, &record)
             }
         }
         if id != nil {
             shard.setNote(new.key, new.encoded, in: whole, &record)
-        } else if SubmissionTerms(checked: operation.terms).override == nil {
-            trust(new, metadata: Array(operation.metadata), in: whole, &record)
+        } else if case let terms = SubmissionTerms(checked: operation.terms), terms.override == nil {
+            trust(new, metadata: Array(operation.metadata), build: terms.build, in: whole, &record)
         }
         for score in replaced {
             guard record.hasRoom(for: record.room.scoreByteCountMax) else { return whole.recheckRuns() }
@@ -71,7 +57,7 @@ extension VerifiedRuns {
     func confirm(_ run: Run, in whole: Leaderboard, into record: inout RecordBuilder) {
         guard let score = unverifiedScore(of: run, in: whole) else { return }
         shard.removeNotes(score.key, of: whole, &record)
-        trust(score, metadata: run.metadata, in: whole, &record)
+        trust(score, metadata: run.metadata, build: run.build, in: whole, &record)
     }
 
     /// Takes a rejected run out of all rankings, as a strike does.
@@ -131,9 +117,9 @@ extension VerifiedRuns {
         }
         shard.removeNotes(score.key, of: whole, &record)
         guard isMember else { return }
-        var hashes = Array(whole.supersededScores(of: user).suffix(Self.supersededCountMax - 1))
-        hashes.append(IDHash(of: Note.key(Note.unverifiedScores, user, score.score, at: score.at)))
-        shard.setNote(Note.key(Note.supersededScores, user), hashes.encoded, in: whole, &record)
+        var superseded = whole.members.notes.supersededScores(of: user)
+        superseded.append(score)
+        shard.setNote(Note.key(Note.supersededScores, user), superseded.encoded, in: whole, &record)
     }
 
     /// Whether one of the player's unverified scores counts in a fallback's ranking.
@@ -147,14 +133,6 @@ extension VerifiedRuns {
     func rewrites(without score: UnverifiedScore, in whole: Leaderboard) -> [(Leaderboard, RankedEntry)] {
         let user = score.user
         let others = whole.unverifiedScores(of: user).filter { $0.run != score.run }
-        let (strikes, scoring) = (whole.strikes(of: user), whole.scoring)
-        let cutoff = whole.excludedUntil(user).map(whole.time)
-        func counts(_ entry: StoredEntry) -> Bool {
-            var event = ReplayedEvent(user: user, order: 0, arrivedAt: whole.form.definition.realTime(of: entry.at))
-            (event.score, event.at) = (entry.score, entry.at)
-            return !scoring.excludes(event) && cutoff.map { entry.at > $0 } ?? true
-                && !strikes.contains { $0.score.score == entry.score && $0.score.at == entry.at }
-        }
         let lastClear = whole.clearsOfAllLevels.map(\.at).max()
         var rewrites: [(Leaderboard, RankedEntry)] = []
         // Levels come first, because the whole may fall back on their entries.
@@ -166,13 +144,17 @@ extension VerifiedRuns {
             }
             let slots: [Leaderboard.SeasonSlot?] = owner.slots(thatMayHave: score).filter { !$0.isDraft }
             for slot in slots + [nil] where score.matches(owner.storedEntry(of: user, in: slot?.name)) {
+                // The next player would be paid the same prize, which only a moderator may bring about.
+                if let slot, whole.hasPaid(user, in: slot, on: level) { continue }
+                let scoring = owner.scoring(of: slot)
                 let isSnapshot = slot.map { whole.showsAllTime($0.window) } ?? false
                 let source = RankedEntry(level: level, season: isSnapshot ? nil : slot?.name)
-                var candidates = fallback(in: source, of: user, whole).map { [$0] } ?? []
+                var candidates = fallback(in: source, of: user, by: scoring, whole).map { [$0] } ?? []
                 for other in others where level.map(other.levels.contains) ?? true {
                     guard source.season.map(other.seasons.contains) ?? true, let run = whole.storedRun(other.run)?.run
                     else { continue }
-                    candidates.append(StoredEntry(score: run.score, at: run.at, metadata: run.metadata))
+                    let entry = StoredEntry(score: run.score, at: run.at, metadata: run.metadata)
+                    if whole.counts(entry, build: run.build, of: user, by: scoring) { candidates.append(entry) }
                 }
                 // An older score may be from a cleared level, so only the levels' own entries vouch for one.
                 if let lastClear, slot?.isClosed != true {
@@ -186,7 +168,7 @@ extension VerifiedRuns {
                         candidates.append(entry)
                     }
                 }
-                candidates.removeAll { !counts($0) || isSnapshot && $0.at >= slot?.closesAt ?? .never }
+                candidates.removeAll { isSnapshot && $0.at >= slot?.closesAt ?? .never }
                 // An entry in an open season needs an all-time entry.
                 for open in owner.seasons where slot == nil && !open.isClosed && !open.isDraft {
                     if let entry = remaining(in: owner, open.name) { candidates.append(entry) }
@@ -202,14 +184,16 @@ extension VerifiedRuns {
 
     /// Makes a score the fallback where an unverified one is ahead of it.
     private func trust(
-        _ score: UnverifiedScore, metadata: [UInt8], in whole: Leaderboard, _ record: inout RecordBuilder
+        _ score: UnverifiedScore, metadata: [UInt8], build: String?, in whole: Leaderboard,
+        _ record: inout RecordBuilder
     ) {
         let new = StoredEntry(score: score.score, at: score.at, metadata: metadata)
         for var ranking in entries(of: score, in: whole) {
             guard let entry = ranking.entry,
                 !whole.unverifiedScores(of: score.user, matching: entry, on: ranking.level).isEmpty
             else { continue }
-            let old = fallback(in: ranking, of: score.user, whole)
+            let old = fallback(in: ranking, of: score.user, by: whole.scoring, whole)
+            ranking.build = build ?? ""
             ranking.entry = best(of: [old, new].compactMap(\.self), in: whole)
             if ranking.entry != old { keep(ranking, of: score.user, in: whole, &record) }
         }
@@ -226,8 +210,17 @@ extension VerifiedRuns {
         shard.setNote(fallback.key(of: user), fallback.encoded, in: whole, &record)
     }
 
-    private func fallback(in ranking: RankedEntry, of user: [UInt8], _ whole: Leaderboard) -> StoredEntry? {
-        (whole.members.notes.decoded(ranking.key(of: user)) as RankedEntry?)?.entry
+    /// Nil if a strike or a replay may have taken it out.
+    private func fallback(in ranking: RankedEntry, of user: [UInt8], by scoring: Scoring, _ whole: Leaderboard)
+        -> StoredEntry?
+    {
+        guard let kept: RankedEntry = whole.members.notes.decoded(ranking.key(of: user)), let entry = kept.entry
+        else { return nil }
+        if let time = kept.copiedAt, scoring.exclusions.contains(where: { !$0.builds.isEmpty && time <= $0.arrivedBy })
+        {
+            return nil
+        }
+        return whole.counts(entry, build: kept.build, of: user, by: scoring) ? entry : nil
     }
 
     private func best(of entries: [StoredEntry], in whole: Leaderboard) -> StoredEntry? {
@@ -273,7 +266,7 @@ extension VerifiedRuns {
         [whole] + score.levels.compactMap { loadedPart(of: $0, in: whole) }
     }
 
-    private func loadedPart(of level: FeedEvent.Dimension, in whole: Leaderboard) -> Leaderboard? {
+    func loadedPart(of level: FeedEvent.Dimension, in whole: Leaderboard) -> Leaderboard? {
         guard let number = partNumber(of: level, in: whole), case .resident(let part)? = shard.leaderboards[number]
         else { return nil }
         return part
@@ -285,6 +278,21 @@ extension VerifiedRuns {
 }
 
 extension Leaderboard {
+    fileprivate func counts(_ entry: StoredEntry, build: String?, of user: [UInt8], by scoring: Scoring) -> Bool {
+        var event = ReplayedEvent(user: user, order: 0, arrivedAt: form.definition.realTime(of: entry.at))
+        (event.score, event.at, event.build) = (entry.score, entry.at, build)
+        if let cutoff = excludedUntil(user), event.arrivedAt <= cutoff { return false }
+        return !scoring.excludes(event)
+            && !strikes(of: user).contains { $0.score.score == entry.score && $0.score.at == entry.at }
+    }
+
+    /// Whether a player has claimed a reward that depends on their entry in a season.
+    fileprivate func hasPaid(_ user: [UInt8], in slot: SeasonSlot, on level: FeedEvent.Dimension?) -> Bool {
+        let scopes: [RewardScope] =
+            level.map { [.level(dimension: $0.name, value: $0.value), .standings] } ?? [.leaderboard]
+        return slot.isClosed && scopes.contains { claim(of: user, in: slot, $0) != nil }
+    }
+
     /// The seasons at a score's time, including the draft's, and later snapshots.
     fileprivate func slots(thatMayHave score: UnverifiedScore) -> [SeasonSlot] {
         guard form.hasSnapshots else { return slots(at: score.at) }

@@ -4,15 +4,16 @@ import ShardModel
 extension VerifiedRuns {
     static var resultNotes: ComponentStorage {
         .notes([
-            "\u{E6}": UnverifiedScore.self, "\u{E7}": RankedEntry.self, "\u{E8}": [IDHash].self,
-            "\u{E9}": Overtime.self,
-            "\u{EA}": RunID.self,
+            "\u{E6}": UnverifiedScore.self, "\u{E7}": RankedEntry.self, "\u{E8}": SupersededScores.self,
+            "\u{E9}": Overtime.self, "\u{EA}": RunID.self, "\u{EB}": WithheldResult.self, "\u{EC}": RunID.self,
         ])
     }
 
     /// The notes of later copies that a partial restore needs, in order.
     static let verdictPrefixes =
-        [Run.State.pending, .review, .accepted, .rejected].map { RunNote.list($0, of: nil) } + [Note.rejectedScores]
+        [Run.State.pending, .review, .accepted, .rejected].map { RunNote.list($0, of: nil) } + [
+            Note.unverifiedScores, Note.supersededScores, Note.rejectedScores,
+        ]
 
     func handleResults(_ event: LifecycleEvent, into record: inout RecordBuilder) {
         switch event {

@@ -327,17 +327,17 @@ load: ## Load a running server (ARGS="run steady-game --target http://127.0.0.1:
 torture: test-build ## Run kill -9 on laureld under load ROUNDS times, and compare its data with a separate ledger
 	LAUREL_TORTURE_ROUNDS=$(ROUNDS) .ci/test --timeout 86400 --filter Torture
 
-twin: programs ## Compare 2,400 random histories on one node with a model (ARGS="--seeds 7 --full")
+twin: programs ## Compare 2,800 random histories on one node with a model (ARGS="--seeds 7 --full")
 	.ci/install python3
-	$(twin) --seeds 0-2399 $(ARGS)
+	$(twin) --seeds 0-2799 $(ARGS)
 
 test-large-writes: test-build ## Send pipelines of 200,000 commands, and transactions and ZADDs of 50,000 members
 	LARGE_WRITES=full $(python) -m unittest test_large_writes
 
-twin-cluster: programs ## The same for 120 histories on three nodes with NATS and Postgres
+twin-cluster: programs ## The same for 140 histories on three nodes with NATS and Postgres
 	.ci/install postgresql python3 python3-pip python3-redis redis-server
 	.ci/install-nats
-	$(twin) --cluster --workers 1 --seeds 0-99,2000-2019 --move 5 $(ARGS)
+	$(twin) --cluster --workers 1 --seeds 0-99,2000-2019,2400-2419 --move 5 $(ARGS)
 	TWIN_CLUSTER=1 $(python) -m unittest test_adoption.RandomHistory
 
 torture-webhooks: test-build ## Deliver 100,000 events while receiver and node are killed ten times each

@@ -8,10 +8,11 @@ from described.description import OPERATIONS
 from sweep.admin_routes import API as ADMIN_API
 from twin import admin_routes
 from twin.batch import INTERRUPTIONS, Batch
-from twin.definitions import EXTRA_FEATURES, FIRST_LEVEL_SEED
+from twin.definitions import EXTRA_FEATURES, FIRST_LEVEL_SEED, FIRST_RUN_SEED
 from twin.events import Journal
 from twin.reviews import Moderation
 from twin.rewards import Payout
+from twin.runs import RunBoard
 from twin.tables import Table
 from twin.tournament import Tournament
 
@@ -41,9 +42,13 @@ OUTCOMES = [
     "receipt sent late", "ghost from the inbox", "reward in the inbox",
     "level.score_changed", "level.leader_changed", "level.set", "level.clear", "level_retired", "level_cleared", "flagged on a level",
     "standings by sum", "standings by points", "level.settled", "standings.settled", "level.reward_claimed", "standings.reward_claimed",
-    "place kept on a level", "replay changed a level"]
+    "place kept on a level", "replay changed a level",
+    "run_required", "run_invalid", "run_expired", "run_used", "run_not_found", "run_decided", "run changed nothing", "evidence read",
+    "run waited", "run accepted", "run rejected", "run expired", "season waited for a run",
+    "run unverified", "run superseded", "run moved up", "ranked run rejected", "run interrupted", "verdict interrupted"]
 
 LEVEL_SEEDS = range(FIRST_LEVEL_SEED, FIRST_LEVEL_SEED + 6)
+RUN_SEEDS = range(FIRST_RUN_SEED, FIRST_RUN_SEED + 8)
 
 # Routes of docs/openapi.yaml, other than GET, that the twin needn't call.
 WITHOUT_STEP = {
@@ -68,7 +73,7 @@ class Twin(unittest.TestCase):
         return batch
 
     def test_random_histories_through_crashes_and_a_restore(self) -> None:
-        batch = self.play(Batch([*range(40), *LEVEL_SEEDS], 300))
+        batch = self.play(Batch([*range(40), *LEVEL_SEEDS, *RUN_SEEDS], 300))
         self.assertEqual(uncalled_routes(batch.writes), set(WITHOUT_STEP), "A route that changes state needs a step or a reason.")
         self.assertEqual([outcome for outcome in OUTCOMES if batch.seen[outcome] < 3], [])
 
@@ -89,7 +94,7 @@ class Twin(unittest.TestCase):
         self.play(Batch([151, 305, 732, 1581], 100, set(EXTRA_FEATURES)))
 
     def test_random_histories_on_a_cluster_with_postgres(self) -> None:
-        self.play(Batch([*range(6), *LEVEL_SEEDS[:2]], 60, {"restart", "restore"}, is_cluster=True))
+        self.play(Batch([*range(6), *LEVEL_SEEDS[:2], *RUN_SEEDS[1:3]], 60, {"restart", "restore"}, is_cluster=True))
 
     def test_canary_a_twin_with_a_wrong_rule_differs(self) -> None:
         wrong = {
@@ -100,6 +105,10 @@ class Twin(unittest.TestCase):
         for problem, rule in wrong.items():
             with rule, self.assertRaisesRegex(AssertionError, rf"seed \d+ at .*{problem}"):
                 self.play(Batch(list(range(5)), 125, {*INTERRUPTIONS, *EXTRA_FEATURES, "friends", "replays", "strikes", "results"}))
+
+    def test_canary_a_twin_that_enters_every_run_differs(self) -> None:
+        with mock.patch.object(RunBoard, "depth", return_value=0), self.assertRaisesRegex(AssertionError, r"\.pending is True"):
+            self.play(Batch([RUN_SEEDS[1]], 30, {*INTERRUPTIONS, *EXTRA_FEATURES}))
 
     def test_canary_a_request_counts_only_for_its_own_route(self) -> None:
         self.assertEqual(uncalled_routes(set()) - uncalled_routes({"DELETE /v1/leaderboards/race/hidden/ann"}),

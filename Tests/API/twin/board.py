@@ -14,7 +14,7 @@ from twin.reviews import Moderation
 from twin.seasons import OFFLINE_AGE, Season, Window
 from twin.snapshots import Snapshots
 from twin.tables import Table
-from twin.tournament import Tournament
+from twin.tournament import Seat, Tournament
 
 SMALL_OPEN_SEASONS, SMALL_RUN_VALUES = 10, 12
 LATE: Document = {"accepted": False, "late": True, "rank": None}
@@ -133,6 +133,14 @@ class Board:
         if car := body.get("dimensions", {}).get("car"):
             self.levels.admit(car, value, datetime.fromisoformat(body["at"]) if "at" in body else now)
 
+    def check_terms(self, body: Document, seasons: dict[Season, bool], now: datetime) -> None:
+        self.check_bounds(body, now)
+        builds = self.definition["builds"]
+        if body.get("build") in builds["refused"] or (builds["required"] and "build" not in body):
+            raise RefusedError("build_refused")
+        if "if" in body:
+            self.require(body["if"], body["user"], seasons)
+
     def admit(self, body: Document, now: datetime, *, by_player: bool = False) -> tuple[Score, dict[Season, bool]]:
         """Changes nothing. Returns the score and, for each of its seasons, whether it is late."""
         at = datetime.fromisoformat(body["at"]) if "at" in body else now
@@ -141,12 +149,7 @@ class Board:
                    for window in self.windows.values() for season in [window.at(at)]
                    if season.start <= at < season.end or season.start <= granted < season.end}
         self.seen.update({"offline too long": granted > at, "late for a player": by_player and any(seasons.values())})
-        self.check_bounds(body, now)
-        builds = self.definition["builds"]
-        if body.get("build") in builds["refused"] or (builds["required"] and "build" not in body):
-            raise RefusedError("build_refused")
-        if "if" in body:
-            self.require(body["if"], body["user"], seasons)
+        self.check_terms(body, seasons, now)
         if self.exceeds_limits([body], [], now):
             raise RefusedError("limit_reached")
         if self.tournament:
@@ -157,9 +160,19 @@ class Board:
 
     def submit(self, body: Document, now: datetime, *, by_player: bool = False) -> Document:
         score, seasons = self.admit(body, now, by_player=by_player)
-        user, column = score.user, self.definition["columns"][0]
-        match = score.values.get("country", self.values[user].get("country"))
-        seat = self.tournament.play(user, match or None, now) if self.tournament else None
+        return self.apply(score, seasons, self.take_seat(score, now), now)
+
+    def take_seat(self, score: Score, now: datetime) -> Seat | None:
+        match = score.values.get("country", self.values[score.user].get("country"))
+        return self.tournament.play(score.user, match or None, now) if self.tournament else None
+
+    def open(self, season: Season, now: datetime) -> None:
+        if not season.seals_at:
+            self.windows[season.window].open(season, now)
+            self.journal.add("season.opened", **season.query, backfill=season.is_backfill or None)
+
+    def apply(self, score: Score, seasons: dict[Season, bool], seat: Seat | None, now: datetime) -> Document:
+        body, user, column = score.body, score.user, self.definition["columns"][0]
         self.before_score(score, now)
         self.scores.append(score)
         self.last_days[user] = now.date()
@@ -174,9 +187,7 @@ class Board:
             window = self.windows[season.window]
             outcome = LATE
             if not is_late:
-                if not season.seals_at:
-                    window.open(season, now)
-                    self.journal.add("season.opened", **season.query, backfill=season.is_backfill or None)
+                self.open(season, now)
                 outcome = in_season(self.enter(season.table, score))
                 if seat and seat.cohort and seat.season is season:
                     season.table.values[user]["cohort"] = str(seat.cohort)
@@ -283,6 +294,11 @@ class Board:
                                    self.definition["columns"][0])
         if score.user not in self.all_time.entries:
             self.last_days[score.user] = now.date()
+        self.recompute(score, now)
+        self.journal.add("score.struck" if score.is_struck else "score.restored", user=score.user)
+
+    def recompute(self, score: Score, now: datetime) -> None:
+        """After the score has stopped counting, or counts again."""
         for table in self.tables():
             runs = table.runs[score.car] if score.car else {}
             old, old_run = table.entries.get(score.user), runs.get(score.user)
@@ -297,7 +313,6 @@ class Board:
             self.seen["strike in a snapshot"] += score in season.table.scores.get(score.user, [])
             season.table.recompute(score.user)
         self.bring_back(now)
-        self.journal.add("score.struck" if score.is_struck else "score.restored", user=score.user)
 
     def bring_back(self, now: datetime) -> None:
         for table in self.tables():

@@ -60,7 +60,7 @@ class BulkSteps(ScoreSteps):
                     tally["rejected"] += 1
                     errors.append({"line": line, "code": result["code"]})
                 else:
-                    tally["accepted" if result["accepted"] else "unchanged"] += 1
+                    tally["pending" if result.get("pending") else "accepted" if result["accepted"] else "unchanged"] += 1
                     tally["late"] += any("late" in window for window in result["windows"])
                     tally["levels_accepted"] += any(level["accepted"] for level in result.get("levels", []))
                     counted.add(line)
@@ -68,7 +68,7 @@ class BulkSteps(ScoreSteps):
             body = Lines("".join(json.dumps(score) + "\n" for score in scores[first - 1:end]))
             retries, answer = self.client.retries, self.ask(UPLOAD, body, key=player, once=key, from_line=first)
             # A retry skips what had counted before the interruption.
-            counts = {**tally, **{name: tally[name] or None for name in ("late", "levels_accepted")}}
+            counts = {**tally, **{name: tally[name] or None for name in ("late", "levels_accepted", "pending")}}
             self.compare(UPLOAD, answer, (counts if self.client.retries == retries else {}) | {"errors": errors, "error": None}, body)
 
     # Limits

@@ -104,7 +104,7 @@ class Checks(Attachments):
         """A result settles within a second of losing its last open review."""
         for season in self.board.seasons():
             if season.hold and not (payout := Payout(self.board, season, self.now)).must_wait():
-                payout.settle("reviews")
+                payout.settle("closing" if season.hold == "runs" else "reviews")
                 self.wait_for("GET /result", {"state": "settled"}, season.query)
 
     def wait_for(self, request: str, expected: Document, query: Document) -> None:

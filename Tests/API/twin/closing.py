@@ -4,12 +4,16 @@ from datetime import UTC, datetime, time, timedelta
 
 from twin.board import Board
 from twin.rewards import Payout
+from twin.runs import RunBoard
 from twin.seasons import Season
 
 
 def pass_time(board: Board, now: datetime) -> None:
     board.snapshots.pass_time(now, board.moderation)
     due = {season: season.seals_at for season in board.seasons() if not season.is_sealed and season.seals_at and season.seals_at <= now}
+    if isinstance(board, RunBoard):
+        board.expire_runs(now)
+        due = {season: due[season] for season in due if not board.postpones(season, now)}
     for season in sorted(due, key=lambda season: due[season]):
         close(board, season, now)
         expire_seasons(board, season.window)
@@ -29,8 +33,9 @@ def close(board: Board, season: Season, now: datetime) -> None:
     season.retired = board.levels.retired()
     board.journal.add_closing(season.query, board.rows(season.table), is_backfill=season.is_backfill)
     if board.settles(season):
-        season.hold = board.definition.get("hold_claims")
-        if not (payout := Payout(board, season, now)).must_wait():
+        payout = Payout(board, season, now)
+        season.hold = board.definition.get("hold_claims") or ("runs" if payout.withheld else None)
+        if not payout.must_wait():
             payout.settle("closing")
 
 

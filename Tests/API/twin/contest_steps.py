@@ -134,7 +134,7 @@ class ContestSteps(ModerationSteps):
 
     def confirm(self) -> None:
         payout = self.some_payout()
-        self.audited["season.confirm"] += bool(payout.season.hold)
+        self.audited["season.confirm"] += bool(payout.season.hold) and not payout.awaits_verdict()
         self.check("POST /result/confirm", payout.confirm, **payout.season.query)
 
     def read_rewards(self) -> None:

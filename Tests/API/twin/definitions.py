@@ -13,6 +13,10 @@ FEATURES = ["tokens", "late", "groups", "tournaments", "early-ends", "fixed-date
 EXTRA_FEATURES = ["guests", "support", "uploads", "snapshots", "concurrency", "rollbacks", "limits", "cheaters"]
 # Only seeds from this one have these features, for the same reason. The second needs the first.
 FIRST_LEVEL_SEED, LEVEL_FEATURES = 2000, ["levels", "level-clears"]
+# Likewise. With the second, rank bounds the effect of a score, so that low ones are entered without a verdict.
+FIRST_RUN_SEED, RUN_FEATURES = 2400, ["runs", "unverified"]
+NOT_WITH_RUNS = {"expiry", "replays", "rollbacks", "limits", "level-clears"}
+NOT_WITH_UNVERIFIED = {"groups", "tournaments", "strikes", "snapshots", "uploads", "friends"}
 # Ten minutes after the hour, some days before Europe's summer time.
 START = datetime(2031, 3, 26, 1, 10, tzinfo=UTC)
 TIES = ["first", "last", "member", "shared_with_gap", "shared_dense"]
@@ -20,6 +24,14 @@ OPERATORS = ["best", "best", "latest", "sum", "sum", "min", "max"]
 VALUES = {"country": ["no", "se"], "clan": ["owls", "bees", "cats"], "car": ["red", "blue"]}
 LEVELS = [*VALUES["car"], "green"]
 BUILDS = ["1.0", "1.1", "1.2", "1.3", "1.4", "1.5"]
+
+
+def with_runs(seed: int, without: set[str]) -> tuple[set[str], set[str]]:
+    """The features that a seed with runs has, and those that it lacks. Four consecutive seeds have all combinations."""
+    without = without | NOT_WITH_RUNS | ({"levels"} if seed % 4 < 2 else set())
+    if seed % 2 and "unverified" not in without:
+        return {*RUN_FEATURES, "tokens", "bans"}, without | NOT_WITH_UNVERIFIED
+    return {"runs", "tokens"}, without
 
 
 def some(chance: Random, share: float, **fields: object) -> Document:
@@ -66,7 +78,19 @@ def definition(chance: Random, name: str, tie: str, features: set[str]) -> Docum
             column.update(some(chance, 0.5 * (column["type"] == "decimal"), decimals=1))
         if "duration_seconds" in made.get("tournament", {}):
             made["tournament"] |= some(chance, 0.7, close_after_duration=True)
+    if "runs" in features:
+        made["runs"] = changeable_run_rules(chance) | {"seed": "fresh" if "tournament" in made else chance.choice(["fresh", "season"])}
+        if "unverified" in features:
+            made |= {"groups": [], "columns": [column | {"operator": "best"} for column in made["columns"]]}
+        elif chance.random() < 0.15:
+            del made["runs"]["verify"]
     return made | changeable_rules(chance, made, features)
+
+
+def changeable_run_rules(chance: Random) -> Document:
+    return {"required": chance.random() < 0.3, "ticket_seconds": hours(chance, 0, 6, 30), "verify": {
+        "by": chance.choice(["server", "moderator"]), "top": chance.choice([1, 1, 1, 1, 2, 2, "all"]),
+        "wait_seconds": hours(chance, 4, 30, 70)}}
 
 
 def tournament(chance: Random) -> Document:
@@ -101,6 +125,9 @@ def changeable_rules(chance: Random, made: Document, features: set[str]) -> Docu
         rules["standings"] = standings if chance.random() < 0.85 else None
         rules["rewards"] += [reward | {"window": window["name"]} for window in made["windows"] if chance.random() < 0.8
                              for reward in level_rewards(chance) if rules["standings"] or "standings" not in reward]
+    if "unverified" in features:
+        rules |= {"standings": None, "rewards": [
+            reward for reward in rules["rewards"] if not reward.keys() & {"percent", "min_score", "standings"}]}
     return rules
 
 

@@ -13,6 +13,7 @@ from twin.level_steps import LevelSteps
 from twin.read_steps import ReadSteps
 from twin.replay_steps import ReplaySteps
 from twin.restore_steps import RestoreSteps
+from twin.run_steps import RunSteps
 from twin.seasons import MOMENT
 from twin.session import MismatchError
 from twin.social_steps import SocialSteps
@@ -21,14 +22,15 @@ from twin.trash_steps import TrashSteps
 Step = Callable[[], None]
 
 ERASURES = {"erase", "erase_self", "evade_review", "unlink", "submit_during_erasure", "retry_erasure"}
-BANS = {"hide", "ban", "ban_by_login", "ban_suspect", "ban_winner", "free_place", "submit_during_ban", "link_during_ban"}
+BANS = {"hide", "ban", "ban_by_login", "ban_suspect", "ban_winner", "ban_rival", "free_place", "submit_during_ban", "link_during_ban"}
 LISTS = {"submit_atomically", "submit_batch", "upload"}
 REWRITES = {"strike", "strike_suspect", "replay", "retry_exchange", "clear_level"}
 # These tell a player's IDs apart. The others must treat them as one.
 LITERAL = ERASURES | BANS | {"export", "link", "read_as_player"}
 # These change no leaderboard.
 UNRANKED = {"read_ranking", "read_rewards", "read_standing", "read_groups", "read_as_player", "log_in", "renew", "offer_code",
-            "redeem_code", "redeem_twice", "issue_code", "sign_out", "change_device_keys", "rename_many", "read_levels"}
+            "redeem_code", "redeem_twice", "issue_code", "sign_out", "change_device_keys", "rename_many", "read_levels", "start_run",
+            "read_runs"}
 # These can change both leaderboards.
 PROJECT_WIDE = ERASURES | LISTS | {"wait", "end_season", "ban", "ban_by_login", "ban_suspect", "link", "link_during_ban"}
 # These can change the leader more than once.
@@ -36,11 +38,11 @@ COMPOUND = LISTS | {"replay", "burst", "wait", "end_season", "escalate", "fill_t
                     "retry_erasure"}
 # The responses of these have already shown what they changed.
 ROUTINE = {"submit", "submit_atomically", "submit_batch", "submit_twice", "claim", "claim_twice", "join", "set_group", "replay",
-           "link", "link_during_ban"}
-RARELY_POSSIBLE = {"evade_review", "free_place", "ban_winner", "escalate"}
+           "link", "link_during_ban", "play_run", "finish_run"}
+RARELY_POSSIBLE = {"evade_review", "free_place", "ban_winner", "ban_rival", "escalate"}
 
 
-class History(SocialSteps, ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps, LevelSteps, ReadSteps, TrashSteps):
+class History(SocialSteps, ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps, LevelSteps, RunSteps, ReadSteps, TrashSteps):
     is_thorough = False
     """Checks every ranking and waits for the events after every step."""
 
@@ -67,7 +69,9 @@ class History(SocialSteps, ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps
             "groups": {self.set_group: 3, self.read_groups: 4}, "early-ends": {self.end_season: 1}, "fixed-dates": {self.move_event: 1.5},
             "patches": {self.change_rules: 1.5}, "bans": {self.hide: 2.5, self.ban: 1, self.remove: 0.7},
             "rules": {self.set_rules: 0.7, self.burst: 0.5, self.decide: 4}, "strikes": {self.strike: 3}, "erasures": {self.erase: 1},
-            "exports": {self.export: 0.7}, "results": {self.confirm: 1, self.upgrade: 1.5}, "replays": {self.replay: 5}}
+            "exports": {self.export: 0.7}, "results": {self.confirm: 1, self.upgrade: 1.5}, "replays": {self.replay: 5},
+            "runs": {self.play_run: 25, self.start_run: 5, self.finish_run: 10, self.decide_run: 28, self.read_runs: 5,
+                     self.change_run_rules: 1.5}, "unverified": {self.ban_rival: 10}}
         for feature in sorted(self.features):
             weights |= optional.get(feature, {})
         extra = self.extra_weights()
@@ -160,10 +164,12 @@ class History(SocialSteps, ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps
     def prepare(self, interruption: str) -> None:
         if interruption == "kill":
             self.delete_by_mistake("duel" if self.name == "race" else "race", 0.5)
-            self.retry = self.retry_unanswered
+            self.retry: Step = self.retry_unanswered
             if self.name in self.replays and self.chance.random() < 0.5:
                 self.wait_for_replay(self.replays[self.name])
                 self.retry = self.retry_exchange
+            elif "runs" in self.features and self.chance.random() < 0.85:
+                self.retry = self.prepare_run()
             elif "concurrency" in self.features and self.extras.random() < 0.25:
                 self.prepare_erasure()
                 self.retry = self.retry_erasure
@@ -190,6 +196,8 @@ class History(SocialSteps, ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps
             self.client.send(self.target(f"POST /replays/{replay.id}/{replay.action}"))
         elif self.retry == self.retry_erasure:
             self.client.send(f"DELETE /v1/users/{self.user}")
+        elif self.retry in (self.retry_run, self.retry_verdict):
+            self.send_run_without_waiting()
         else:
             self.submit_without_waiting()
 
@@ -208,6 +216,7 @@ class History(SocialSteps, ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps
                     self.choose_suspect(self.users)
             self.submit_in_vain()
         self.replace_from_backup("race")
+        self.revoke_tickets("race")
 
     def recover(self, interruption: str) -> None:
         self.log.append((interruption, None))
@@ -223,6 +232,8 @@ class History(SocialSteps, ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps
         self.check("GET /v1/hidden", lambda: {"users": sorted(self.banned)})
         self.check_all(self.check_rankings, self.check_erased_places, self.check_settings, self.check_names)
         self.recover_friends()
+        if "runs" in self.features:
+            self.take(self.reuse_ticket)
 
     def end(self) -> None:
         if "erasures" in self.features:

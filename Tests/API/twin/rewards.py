@@ -8,7 +8,8 @@ from stage import Document
 
 from twin.board import Board
 from twin.definitions import LEVELS
-from twin.entries import RefusedError, last_rank_within, reaches, row_of, text
+from twin.entries import Entries, RefusedError, last_rank_within, reaches, row_of, text
+from twin.runs import RunBoard
 from twin.seasons import Claims, Season
 from twin.standings import Standings
 
@@ -48,19 +49,44 @@ class Payout:
         return sum(review.user in rows for review in self.board.moderation.undecided(self.season.review_count))
 
     def must_wait(self) -> bool:
-        return self.season.hold == "confirmation" or bool(self.season.hold and self.open_reviews())
+        return self.season.hold == "confirmation" or bool(self.season.hold == "reviews" and self.open_reviews()) or self.awaits_verdict()
+
+    def awaits_verdict(self) -> bool:
+        """Only the leaderboard's own winners hold the season."""
+        return bool(Payout(self.board, self.season, self.now).withheld)
 
     def settle(self, by: str) -> None:
-        self.season.has_waited = bool(self.season.hold) and by != "moderator"
+        self.season.has_waited = self.season.hold == "reviews" and by != "moderator"
         self.season.hold, self.season.settled_by = None, by
         for payout in payouts(self.board, self.season, self.now):
-            first = [{name: place[name] for name in ("user", "rank", "reward")} for place in payout.places.values()]
-            payout.announce("season.settled", {"settled_by": by, "first": first})
+            if payout.withheld:
+                self.season.unannounced.append(payout.query)
+            else:
+                payout.announce_winners()
         self.board.seen[f"settled by {by}"] += 1
+
+    def announce_winners(self) -> None:
+        first = [{name: place[name] for name in ("user", "rank", "reward")} for place in self.places.values()]
+        self.announce("season.settled", {"settled_by": self.season.settled_by, "first": first})
 
     @cached_property
     def places(self) -> dict[str, Document]:
-        """Those of the visible players, with the reward that each earns now."""
+        return self.earned | {user: self.earned[user] | {"reward": None, "prize": None} for user in self.withheld}
+
+    @cached_property
+    def withheld(self) -> Entries:
+        """The winning entries that have no verdict."""
+        if not isinstance(self.board, RunBoard) or not self.season.is_sealed:
+            return {}
+        return {user: entry for user, entry in self.entries().items()
+                if self.earned.get(user, {}).get("reward") and self.board.lacks_verdict(entry)}
+
+    def entries(self) -> Entries:
+        return self.season.table.entries
+
+    @cached_property
+    def earned(self) -> dict[str, Document]:
+        """The places of the visible players, with the reward that each earns now."""
         board, season, table = self.board, self.season, self.season.table
         cohorts = {row["user"]: table.values[row["user"]].get("cohort") for row in board.rows(table)}
         rivals = {cohort: board.rivals(season, cohort) for cohort in set(cohorts.values())}
@@ -94,7 +120,7 @@ class Payout:
             claim = {name: value for name, value in self.claims[user][-1][1].items() if name != "user"} if user in self.claims else None
             places.append(place | self.moves(user) | {"claimed": claim})
         return {"state": "held" if season.hold else "settled" if self.is_closed() else "open", "places": places,
-                **({"open_reviews": self.open_reviews()} if season.hold else {}),
+                **({"open_reviews": self.open_reviews()} if season.hold not in (None, "runs") else {}),
                 **({"settled_by": season.settled_by, "players": self.player_count()} if self.board.has_result(season) else {})}
 
     def confirm(self) -> Document:
@@ -103,6 +129,8 @@ class Payout:
         if not self.season.seals_at:
             raise RefusedError("unknown_season")
         if self.season.hold:
+            if self.awaits_verdict():
+                raise RefusedError("claims_held")
             self.settle("moderator")
         return {"state": "settled"}
 
@@ -112,8 +140,10 @@ class Payout:
         if self.season.hold:
             raise RefusedError("claims_held")
         if not self.prize(user):
-            raise RefusedError("no_reward")
+            raise RefusedError("claims_held" if user in self.withheld else "no_reward")
         if user not in self.claims:
+            if self.query in self.season.unannounced:
+                raise RefusedError("claims_held")
             self.pay("reward.claimed", user, key)
         elif key and key == self.claims[user][0][0]:
             self.board.seen["claim repeated"] += 1
@@ -171,6 +201,9 @@ class LevelPayout(Payout):
     def player_count(self) -> int:
         return len(self.rivals)
 
+    def entries(self) -> Entries:
+        return self.season.table.runs[self.car] if self.car else super().entries()
+
     def moves(self, _user: str) -> Document:
         return {}
 
@@ -180,7 +213,7 @@ class LevelPayout(Payout):
         return season.table.level_rows(self.car, board.places(season)) if self.car else Standings(board, season).rows()
 
     @cached_property
-    def places(self) -> dict[str, Document]:
+    def earned(self) -> dict[str, Document]:
         table, places = self.season.table, {}
         visible = table.entries.keys() - self.board.moderation.hidden()
         for user, rank in [(row["user"], row["rank"]) for row in self.rivals if row["user"] in visible]:

@@ -26,6 +26,8 @@ class Season:
     table: Table
     seals_at: datetime | None = None
     """None until its first score, and after it has expired."""
+    overtime: datetime | None = None
+    """Until when it waits for its runs."""
     is_backfill: bool = False
     definition: Document | None = None
     """The leaderboard's, when the season was sealed."""
@@ -35,6 +37,8 @@ class Season:
     """The levels that were retired when the season was sealed."""
     hold: str | None = None
     settled_by: str | None = None
+    unannounced: list[Document] = field(default_factory=list)
+    """The queries of the levels whose events wait for a verdict."""
     has_waited: bool = False
     """It settled because no review was open."""
     leagues: Document | None = None

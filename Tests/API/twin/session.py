@@ -16,10 +16,22 @@ from stage import PATIENCE, SECRET, Document, token
 from twin.accounts import Accounts, Bans
 from twin.board import Board
 from twin.comparison import difference, trimmed
-from twin.definitions import EXTRA_FEATURES, FEATURES, FIRST_LEVEL_SEED, LEVEL_FEATURES, START, TIES, definition, has_cars
+from twin.definitions import (
+    EXTRA_FEATURES,
+    FEATURES,
+    FIRST_LEVEL_SEED,
+    FIRST_RUN_SEED,
+    LEVEL_FEATURES,
+    START,
+    TIES,
+    definition,
+    has_cars,
+    with_runs,
+)
 from twin.entries import RefusedError, text
 from twin.project_client import ProjectClient
 from twin.replays import Replay
+from twin.runs import RunBoard
 from twin.seasons import MOMENT, OFFLINE_AGE, Season
 from twin.servers import Standalone
 
@@ -60,10 +72,13 @@ class Session:
         self.features |= {name for name in EXTRA_FEATURES if self.extras.random() < 0.7} - without
         if seed >= FIRST_LEVEL_SEED and "levels" not in without and not server.has_small_limits:
             self.features |= set(LEVEL_FEATURES[:Random(f"levels {seed}").randint(1, 2)]) - without
+        if seed >= FIRST_RUN_SEED and "runs" not in without and not server.has_small_limits:
+            added, self.without = with_runs(seed, without)
+            self.features = (self.features | added) - self.without
         self.blocking = Random(f"blocks {seed}")
         """Chooses blocks, so that they don't affect the other steps."""
         self.history = self.chance.choice(["all", "all", "all", "changes", "changes", "none"])
-        self.users = USERS[:self.chance.choice([4, 6, 8])]
+        self.users = USERS[:self.chance.choice([8] if "unverified" in self.features else [4, 6, 8])]
         self.project, self.now, self.name, self.user = f"seed-{seed}", START, "race", "ann"
         self.seen: Counter[str] = Counter()
         self.banned, self.accounts = Bans(), Accounts()
@@ -94,10 +109,13 @@ class Session:
         self.log.append((f"history={self.history}", None))
 
     def create_board(self, name: str) -> None:
-        made = definition(self.chance, name, self.chance.choice(TIES), self.features)
+        # With dense ranks, a score can move others up, which the server might notice in the middle of a step.
+        ties = [tie for tie in TIES if tie != "shared_dense" or "unverified" not in self.features]
+        made = definition(self.chance, name, self.chance.choice(ties), self.features)
         # A leaderboard with snapshots can't be replayed.
         has_snapshots = "snapshots" in self.features and not self.may_replay(made)
-        self.name, self.boards[name] = name, Board(made, self.banned, self.history, self.seen, has_snapshots=has_snapshots)
+        model = RunBoard if "runs" in made else Board
+        self.name, self.boards[name] = name, model(made, self.banned, self.history, self.seen, has_snapshots=has_snapshots)
         self.board.has_small_limits = self.server.has_small_limits
         body = made | {"windows": made["windows"] + self.board.snapshots.rules}
         self.check("POST /v1/leaderboards", lambda: {"id": name}, json.loads(json.dumps(body)))

@@ -34,6 +34,8 @@ class Tournament:
         self.last_seats: dict[str, Seat] = {}
         self.seats: dict[str, list[Seat]] = defaultdict(list)
         """By season. The seat of an erased player stays taken."""
+        self.is_awaited: Callable[[Seat], bool] = lambda _seat: False
+        """Whether a run that was played from the seat waits for a verdict."""
 
     def seat(self, user: str, now: datetime) -> Seat | None:
         seat = self.last_seats.get(user)
@@ -61,6 +63,8 @@ class Tournament:
             raise RefusedError("joining_closed")
         if not self.has_room([user], now):
             raise RefusedError("tournament_full")
+        if "leagues" in self.rules and (last := self.last_seats.get(user)) and not last.season.is_sealed and self.is_awaited(last):
+            raise RefusedError("season_not_final")
 
     def join(self, user: str, match: str | None, now: datetime) -> Seat:
         if seat := self.seat(user, now):

@@ -15,8 +15,10 @@ from unittest import mock
 from leaks.commands import command_trials
 from leaks.forms import FORMS, dashboard_trials
 from leaks.judge import Judge, Trial
+from leaks.node import DAY
 from leaks.reasons import JOBS, OPERATOR_JOBS, SAME_AS, UNTRIED
 from leaks.routes import admin_trials, public_trials
+from leaks.runs import play, reject
 from leaks.tenants import RefusedError, Tenant, fresh
 from mailboxes import MailServer
 from stage import REPOSITORY, run
@@ -50,6 +52,25 @@ class Leaks(unittest.TestCase):
 
     def test_public_routes(self) -> None:
         self.check(public_trials())
+
+    def test_used_tickets_and_runs_that_never_counted_are_freed(self) -> None:
+        """The trials would also pass if the tenant paid for them for ever."""
+        def bytes_after(seconds: int) -> int:
+            tenant.node.advance(seconds)
+            tenant.node.measure()
+            return tenant.usage()["stored_bytes"]
+
+        tenant, sizes = self.judge.new_tenant(), []
+        for _ in range(2):
+            for _ in range(30):
+                tenant.node.tick(1)
+                play("ticketed", tenant, "bob", has_attachment=False)
+                play("hasty", tenant)
+                reject("verified", tenant)
+            sizes += [bytes_after(61), bytes_after(8 * DAY)]
+        _, before, peak, after = sizes
+        self.assertGreater(peak - before, 30 * 400, sizes)
+        self.assertLess(after - before, 30 * 8, sizes)
 
     def test_admin_routes(self) -> None:
         self.check(admin_trials())

@@ -10,6 +10,7 @@ from sweep.dashboard_routes import ACTIONS, PAGES, PARAMETERS, SOURCES, TARGETS,
 from sweep.html_forms import Form, Page
 
 from leaks.judge import Trial
+from leaks.runs import play
 from leaks.tenants import CHANCE, RefusedError, Tenant, fresh
 
 OUTSIDE = (SOURCES / "Route.swift").read_text().split("static let all = [")[0]
@@ -33,6 +34,8 @@ def address(route: str, tenant: Tenant) -> Form:
             name = tenant.once("edited key", lambda: tenant.make_key("read")["id"])
         case "plan":
             name = "current"
+        case "leaderboards" if "/runs" in path:
+            return Form("GET", path.replace("*", "verified"), {"run": tenant.once("run", partial(play, "verified", tenant))})
         case _:
             name = tenant.board("plain" if path.endswith("/replay") else "contest")
     return Form("GET", path.replace("*", name), {"user": PLAYER, "window": "weekly"})

@@ -20,10 +20,11 @@ from sweep.boards import PLAYER, Board
 from sweep.checks import GRANTED
 from sweep.clients import bearer
 from sweep.credentials import Credential
-from sweep.public_routes import PRIVATE_LISTS, expected_access
+from sweep.public_routes import PRIVATE_LISTS, RUN_READS, expected_access
 
 from leaks.judge import Trial
 from leaks.node import DAY
+from leaks.runs import play, run_trials
 from leaks.tenants import CHANCE, RefusedError, Tenant, accepted, fresh
 
 # The operations that precede each repetition, with the same values. Creating and removing must leave nothing behind.
@@ -59,6 +60,7 @@ SCORE_FIELDS = {"submitScores": ["", "clan", "track", "metadata", "attachment", 
 GUEST_ONLY = {"createSession", "linkAccount"}
 # Their player is a guest, whoever asks.
 ABOUT_GUESTS = {"createTransferCode", "listDevices", "signOutDevice", "listSourceGuests", "moderateSource"}
+ABOUT_CALLER = {*PRIVATE_LISTS, *RUN_READS, "exportUser", "getReceipt"}
 NEW_GUEST_EACH_TIME = {"linkAccount", "eraseUser", "signOutDevice", "moderateSource"}
 READING_POSTS = {"ranks", "tryRules", "verifyStatement"}
 SERIALS = itertools.count(100)
@@ -78,7 +80,7 @@ class Repetition:
         self.secret = self.own_secret = tenant.key if self.table is PUBLIC else tenant.owner
         if is_guest or self.name in ABOUT_GUESTS:
             guest = tenant.sign_in() if self.name in NEW_GUEST_EACH_TIME else tenant.guest
-            if stores(operation) or self.name in {*PRIVATE_LISTS, *ABOUT_GUESTS, "exportUser", "getReceipt"} or field == "friends":
+            if stores(operation) or self.name in ABOUT_CALLER | ABOUT_GUESTS or field == "friends":
                 self.user = guest["user"]
             if is_guest:
                 self.own_secret = tenant.publishable if self.name == "createSession" else guest["token"]
@@ -138,7 +140,8 @@ class Repetition:
             self.board = fresh()
         else:
             usual = "laps" if self.field == "track" or "Level" in name else "plain" if "Replay" in name or self.field else "contest"
-            self.board = tenant.board({"decideReview": "watched", "confirmResult": "held"}.get(name, usual))
+            special = {"decideReview": "watched", "confirmResult": "held"}
+            self.board = tenant.board("verified" if "Run" in name else special.get(name, usual))
             if self.field == "clan":
                 # A small leaderboard is folded when idle, which would hide the memory of its rankings.
                 tenant.once("crowd", partial(tenant.require, "POST", f"/v1/leaderboards/{self.board}/fill?players=70"))
@@ -175,6 +178,10 @@ class Repetition:
                     {"Idempotency-Key": self.key} if self.field == "key" else {})
             case "setLevel" | "unsetLevel" | "clearLevel":
                 known["level"] = self.key
+            case "listRuns" | "getRun" | "getRunAttachment":
+                known["run"] = tenant.once(("run", self.user), partial(play, self.board, tenant, self.user))
+            case "decideRun":
+                known |= {"run": play(self.board, tenant), "verdict": "accept"}
             case "setName":
                 extra = {BODY: {"avatar": fresh(60), "country": "NO"} if self.field else {"name": fresh(20)}}
             case "watchLeaderboard" if self.field:
@@ -245,6 +252,7 @@ def public_trials() -> Iterator[Trial]:
                 title = name + f" with {field}" * bool(field) + " as a guest" * is_guest
                 # Waiting for the rate limit of exports takes hours, which a group would pay for.
                 yield Trial(title, partial(repeat, operation, is_guest, field), stores(operation) or name == "exportUser")
+    yield from run_trials()
     yield Trial("a day of play", play_for_a_day, stores=True)
     for name in ("user", "unknown"):
         yield Trial(f"public page with {name}", partial(open_public_page, name), stores=False)

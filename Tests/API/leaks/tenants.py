@@ -13,12 +13,15 @@ from sweep.clients import Response
 from sweep.html_forms import Form
 from sweep.projects import SCOPES, Project, unique_name
 
-from leaks.node import Node
+from leaks.node import DAY, Node
 
 CHANCE = random.Random(1)
 BOARDS: dict[str, Document] = {
     "contest": CONTEST | {"tournament": {"attempts": 100_000}}, "plain": DEFINITION | SUM, "watched": SUM,
-    "held": CONTEST | {"hold_claims": "confirmation"}, "laps": DEFINITION | SUM | {"dimensions": [{"name": "track", "of": "run"}]}}
+    "held": CONTEST | {"hold_claims": "confirmation"}, "laps": DEFINITION | SUM | {"dimensions": [{"name": "track", "of": "run"}]},
+    "ticketed": {"runs": {"ticket_seconds": DAY}},
+    **{name: {"runs": {"verify": {"by": "server", "top": top, "wait_seconds": seconds}}}
+       for name, top, seconds in [("verified", "all", 30 * DAY), ("hasty", "all", 60), ("led", 1, DAY)]}}
 
 
 def fresh(length: int = 48) -> str:
@@ -67,8 +70,9 @@ class Tenant(Project):
             self.require("POST", "/v1/leaderboards", {"id": name, **BOARDS[name]})
             if name == "watched":
                 self.require("PUT", "/v1/leaderboards/watched/rules", {"rules": [{"rule": "beyond", "score": 10}]})
-            dimensions = {"laps": {"track": "coast"}, "watched": {}}.get(name, {"clan": "owls"})
-            self.require("POST", "/v1/scores/update", {"leaderboard": name, "user": PLAYER, "score": 30, "dimensions": dimensions})
+            dimensions = {"track": "coast"} if name == "laps" else {"clan": "owls"} if "dimensions" in BOARDS[name] else {}
+            score = 10**9 if name == "led" else 30
+            self.require("POST", "/v1/scores/update", {"leaderboard": name, "user": PLAYER, "score": score, "dimensions": dimensions})
 
         self.once(("board", name), create)
         return name

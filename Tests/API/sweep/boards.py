@@ -17,6 +17,9 @@ CONTEST: Document = DEFINITION | {
     "rewards": [{"name": "gold", "rank": 1}, {"name": "silver", "rank": 2, "min_score": 1}]}
 EVENT = {"name": "launch", "from": "2090-01-01T00:00:00Z", "until": "2090-02-01T00:00:00Z"}
 
+# These kinds have a run that waits, so that every operation and page meets one.
+RUNS: Document = {"all-hidden": {"verify": {"by": "moderator"}}, "recreated": {"verify": {"by": "server", "top": 1}}}
+
 
 class Board:
     def __init__(self, project: Project, kind: str) -> None:
@@ -31,7 +34,8 @@ class Board:
     def state(self) -> tuple[object, ...]:
         top = self.project.ask("GET", f"{self.path}/top").json()
         return (self.project.redis.ask("PEXPIRETIME", self.id), self.project.ask("GET", self.path).json().get("version"),
-                [(entry["user"], entry["score"]) for entry in top.get("entries", [])], self.replay().get("id"))
+                [(entry["user"], entry["score"]) for entry in top.get("entries", [])], self.replay().get("id"),
+                self.id in RUNS and self.project.ask("GET", f"{self.path}/runs").json().get("runs"))
 
     def restore(self) -> None:
         if self.state() != self.built:
@@ -91,7 +95,18 @@ class Board:
                 self.play()
                 self.project.require("POST", f"{self.path}/replays", {"tie": "last"})
                 assert self.replay()["state"] == "ready", self.replay()
+        if self.id in RUNS:
+            self.project.require("PATCH", self.path, {"runs": RUNS[self.id]})
+            assert self.make_run(RESIDENT), f"{self} has no waiting run"
         self.built = self.state()
+
+    def make_run(self, user: str) -> str | None:
+        """Returns its ID, if it waits for a verdict."""
+        ticket = self.project.ask("POST", f"{self.path}/runs", {"user": user}).json().get("ticket", "none")
+        score = {"leaderboard": self.id, "user": user, "score": 1, "run": ticket, "attachment": "Z2hvc3Q=",
+                 "metadata": {"video": "https://video.example/<é>"}}
+        run: str | None = self.project.ask("POST", "/v1/scores/update", score).json().get("run")
+        return run
 
     def delete(self) -> None:
         self.project.ask("DELETE", self.path)

@@ -22,7 +22,7 @@ SCOPES = {
     "publishable": {"createSession"},
     "read": {"ranks", "makeTicket"},
     "write": {"submitScores", "submitAtomically", "uploadScores", "getReceipt", "joinTournament", "claimReward", "joinGroup", "leaveGroup",
-              "setName"},
+              "setName", "startRun"},
     "admin": {"listHidden", "listHiddenEverywhere", "getRules", "listReviews", "listReplays", "getReplay", "getResult", "listScores",
               "listErasedPlaces",
               "listStrikes", "exportUser", "listDeletedLeaderboards", "listAdoptions", "listDevices", "listDeviceKeys",
@@ -45,6 +45,9 @@ PROJECT_WIDE |= FRIENDS
 PRIVATE_LISTS |= {"rankFriends", "getInbox"}
 FILTERED |= {"getInbox", "markInboxRead"}
 SCOPES["write"].add("markInboxRead")
+# Players read their own runs, and get 404 for the others.
+RUN_READS = {"listRuns", "getRun", "getRunAttachment"}
+SCOPES["admin"] |= RUN_READS
 FOR_PUBLISHABLE_KEYS = {
     "listLevels",
     "describeLeaderboard", "top", "rank", "around", "ranks", "placeOfScore", "range", "histogram", "tiers", "distribution",
@@ -63,6 +66,8 @@ def expected_access(operation: Operation, credential: Credential, board: Board) 
         return "unauthenticated"
     if credential.is_session and name in {*FOR_GUESTS, "exportUser", "eraseUser"}:
         return "foreign_user"
+    if credential.player and name in RUN_READS:
+        return GRANTED
     if "publishable" in credential.scopes and name in FOR_PUBLISHABLE_KEYS:
         return GRANTED
     if scope not in credential.scopes or name == "linkAccount":
@@ -106,7 +111,7 @@ class PublicRoutes:
         return [*OPERATIONS, "public page"]
 
     def sweep(self, operation: Operation, board: Board) -> None:
-        may_change = operation.method != "GET" or operation.name == "getAttachment"
+        may_change = operation.method != "GET" or operation.name in {"getAttachment", *RUN_READS}
         with self.checks.case(operation.name, self.project, board, may_change):
             arguments = self.prepare(operation, board)
             self.try_credentials(operation, arguments.plain(), board)
@@ -130,6 +135,10 @@ class PublicRoutes:
         def attempt(credential: Credential) -> str:
             response = self.send(request, credential.secret)
             self.checks.access(credential.name, expected[credential], found_access(operation, response), (request, str(response)))
+            if operation.name in RUN_READS and credential.player:
+                self.checks.reveals_nothing(credential.name, response.text)
+                is_foreign = operation.name != "listRuns" and credential.player != PLAYER
+                self.checks.expect(not is_foreign or response.status == 404, f"{credential.name} reads another player's run", response)
             return response.text
 
         credentials = [self.credentials[0], *self.sampling.share(self.credentials[1:], board.index)]
@@ -201,6 +210,8 @@ class PublicRoutes:
                 self.project.node.public.send(request, bearer(self.project.key))
             case "getAttachment":
                 self.project.ask("POST", "/v1/scores/update", score | {"score": 31, "attachment": "Z2hvc3Q="})
+            case "listRuns" | "getRun" | "getRunAttachment" | "decideRun":
+                known |= {"run": board.make_run(PLAYER) or "run_0123456789abcdef", "verdict": "accept"}
             case "undoReplay":
                 self.project.ask("POST", f"{board.path}/replays/{known['replay']()}/adopt")
             case "endSeason":

@@ -16,7 +16,7 @@ from itertools import islice
 from pathlib import Path
 
 from names import PIPELINE, Project, processor_seconds, profile, resident_bytes
-from stage import Document
+from stage import Document, eventually
 from twin.client import LENGTH, Client
 from twin.servers import Cluster, Standalone
 
@@ -65,7 +65,10 @@ def read_cost(project: Project, request: Callable[[], str], seconds: float) -> f
 def loaded_bytes(project: Project) -> list[int]:
     """Each node's resident memory after a restart, with the leaderboard and the player directory loaded."""
     project.server.restart()
-    project.ask(f"{BOARD}/friends/nobody")
+    # Loading the links can take longer than one node waits for another.
+    for port in project.server.ports:
+        with contextlib.closing(Client(port, project.key)) as client:
+            eventually(lambda: "code" not in client.ask(f"{BOARD}/friends/nobody"))
     time.sleep(3)
     return resident_bytes(project.server)
 

@@ -12,6 +12,7 @@ struct AuditStoreTests {
             ("player.hide", "p/é_%", "p/a player"), ("review.keep", "p/race/é_%", "p/race/a player"),
             ("player.hide", "p/xé_%", "p/xé_%"), ("player.hide", "p/éa", "p/éa"), ("player.hide", "p/a", "p/a"),
             ("player.hide", "pp/é_%", "pp/é_%"), ("review.rules", "p/é_%", "p/é_%"),
+            ("run.accept", "p/race/é_%", "p/race/a player"),
         ]
         let tenant = TenantID(unchecked: "acme")
         let place = try await engine.place()

@@ -5,7 +5,7 @@ import SQLDatabases
 extension SQLControlStore: AuditStore {
     /// Selects the audit entries whose target ends with a player's id.
     static let namesPlayer = """
-        (action LIKE 'player.%' OR action LIKE 'score.%' OR action LIKE 'reward.%'
+        (action LIKE 'player.%' OR action LIKE 'score.%' OR action LIKE 'reward.%' OR action LIKE 'run.%'
         OR action IN ('review.keep', 'review.hide', 'review.reopen'))
         """
 

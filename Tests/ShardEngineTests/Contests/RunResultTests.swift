@@ -10,7 +10,9 @@ struct RunResultTests {
     private let harness: ShardHarness
 
     /// Only the first place is verified. Ann holds it with a trusted 100.
-    init() throws {
+    init() throws { try self.init(settings: ShardSettings()) }
+
+    private init(settings: ShardSettings) throws {
         var definition = LeaderboardDefinition(
             columns: [Examples.column()],
             windows: [WindowDefinition(name: "day", schedule: .every(CalendarCycle(.day)))])
@@ -18,7 +20,7 @@ struct RunResultTests {
         definition.contest.runs = RunRule()
         definition.contest.runs?.verification = .init()
         definition.contest.runs?.verification?.topCount = 1
-        harness = Examples.harness(definition)
+        harness = Examples.harness(definition, settings: settings)
         try harness.enter("ann", 100, attributes: [("track", "alps")])
     }
 
@@ -68,6 +70,20 @@ struct RunResultTests {
         try hideAnn()
         try work()
         #expect(try boards()[0].runTally.pendingCount == 40)
+    }
+
+    @Test("An entry that moves up is queued even if new scores crowd the queue")
+    func crowdedQueue() throws {
+        var settings = ShardSettings()
+        settings.flaggedCountMax = 4
+        let game = try Self(settings: settings)
+        try game.play("bob", 50)
+        try game.play("cid", 200)
+        try game.play("dan", 300)
+        try game.hideAnn()
+        try game.work()
+        let tally = try game.boards()[0].runTally
+        #expect([tally.waitingCount, tally.rankedCount] == [3, 1])
     }
 
     private func play(_ user: String, _ score: Int64, on track: String = "alps", at time: Timestamp? = nil) throws {

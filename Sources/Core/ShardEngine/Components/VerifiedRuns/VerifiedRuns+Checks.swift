@@ -9,7 +9,7 @@ extension VerifiedRuns {
     private static let searchedEntryCountMax = 2048
     private static let searchedPartCountMax = 16
     private static let sweptCountMax = 256
-    /// Entries that move up leave the rest of the queue to new scores.
+    /// Counts only ranked runs, so that a flood of new scores can't shield an entry from its check.
     private static let backlogMax = 2000
 
     /// Call this instead of closing a season that is due. Returns false if it must close now.
@@ -140,7 +140,7 @@ extension VerifiedRuns {
                 let user = board.members.name(of: board.member(of: slot))
                 for score in whole.unverifiedScores(of: user, matching: board.storedEntry(at: slot), on: level) {
                     // The next verdict starts another search.
-                    if whole.runTally.waitingCount >= min(Self.backlogMax, shard.settings.flaggedCountMax / 2) {
+                    if whole.runTally.rankedCount >= min(Self.backlogMax, shard.settings.flaggedCountMax / 2) {
                         return true
                     }
                     guard record.hasRoomForDueWork else { return false }

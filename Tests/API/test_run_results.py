@@ -38,10 +38,11 @@ class RunResults(BoardTest):
         found = eventually(lambda: [each for each in self.do(f"GET /scores/{user}", limit=50)["scores"] if each["score"] == score])
         self.do(f"PUT /strikes/{found[0]['id']}")
 
-    def replay(self, **changes: Any) -> None:
-        path = "/replays/" + self.do("POST /replays", changes)["id"]
+    def replay(self, **changes: Any) -> str:
+        path: str = "/replays/" + self.do("POST /replays", changes)["id"]
         self.do(f"POST {path}/adopt")
         eventually(lambda: self.do(f"GET {path}")["state"] == "adopted")
+        return path
 
     def announced(self, kind: str) -> list[dict[str, str]]:
         """The rewards by player in each event."""
@@ -102,6 +103,34 @@ class RunResults(BoardTest):
         self.replay(windows=[{"name": name, "every": name} for name in ("day", "week")])
         for window in (None, "day", "week"):
             self.assertEqual(self.scores("sticks", window=window), {"ann": 100, "eve": 10}, window)
+
+    def test_an_entry_falls_back_in_a_window_that_a_replay_added(self) -> None:
+        self.start("added")
+        self.play(ann=100, eve=10)
+        run = self.finish("eve", 50)
+        self.replay(windows=[{"name": name, "every": name} for name in ("day", "week")])
+        self.decide(run, "reject")
+        self.assertEqual(self.scores("added", window="week"), {"ann": 100, "eve": 10})
+
+    def test_a_rejection_revives_no_better_score_that_has_expired(self) -> None:
+        self.start("idle", expire={"idle_days": 1})
+        self.play(ann=100)
+        self.finish("eve", 50)
+        self.do("POST /clock", seconds=3 * 86400)
+        eventually(lambda: not self.scores("idle"))
+        self.play(ann=100)
+        self.decide(self.finish("eve", 5), "reject")
+        self.assertEqual(self.scores("idle"), {"ann": 100})
+
+    def test_undoing_a_replay_sums_no_replaced_unverified_scores(self) -> None:
+        self.start("summed", columns=[{"operator": "sum"}])
+        self.play(ann=100, eve=10)
+        path = self.replay(columns=[{"operator": "best"}])
+        self.finish("eve", 70)
+        self.decide(self.finish("eve", 80), "accept")
+        eventually(lambda: "code" not in self.node.on("summed", f"POST {path}/undo"))
+        eventually(lambda: self.scores("summed")["eve"] != 80)
+        self.assertEqual(self.scores("summed"), {"ann": 100, "eve": 90})
 
     def test_runs_stay_with_their_scores_through_clears(self) -> None:
         self.start("clears", dimensions=TRACKS)

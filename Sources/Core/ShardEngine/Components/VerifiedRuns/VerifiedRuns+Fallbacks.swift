@@ -120,6 +120,12 @@ extension VerifiedRuns {
         var superseded = whole.members.notes.supersededScores(of: user)
         superseded.append(score)
         shard.setNote(Note.key(Note.supersededScores, user), superseded.encoded, in: whole, &record)
+        // Under a draft's other columns, such as a sum, it may still be part of an entry.
+        if let state = whole.draft?.state, case let other = whole.definition.merging(state.rules, since: state.base),
+            !Scoring(other, excluding: []).hasSameEntries(as: Scoring(whole.definition, excluding: []))
+        {
+            shard.drafts.refreshDraft(of: user, in: whole, into: &record)
+        }
     }
 
     /// Whether one of the player's unverified scores counts in a fallback's ranking.
@@ -133,6 +139,7 @@ extension VerifiedRuns {
     func rewrites(without score: UnverifiedScore, in whole: Leaderboard) -> [(Leaderboard, RankedEntry)] {
         let user = score.user
         let others = whole.unverifiedScores(of: user).filter { $0.run != score.run }
+        let rejected = StoredEntry(score: score.score, at: score.at)
         let lastClear = whole.clearsOfAllLevels.map(\.at).max()
         var rewrites: [(Leaderboard, RankedEntry)] = []
         // Levels come first, because the whole may fall back on their entries.
@@ -150,10 +157,18 @@ extension VerifiedRuns {
                 let isSnapshot = slot.map { whole.showsAllTime($0.window) } ?? false
                 let source = RankedEntry(level: level, season: isSnapshot ? nil : slot?.name)
                 var candidates = fallback(in: source, of: user, by: scoring, whole).map { [$0] } ?? []
+                // A window that a replay has added since has no fallback of its own.
+                if let slot, !isSnapshot, !score.seasons.contains(slot.name) {
+                    candidates += ([nil] + score.seasons.map(Optional.some)).compactMap {
+                        fallback(in: RankedEntry(level: level, season: $0), of: user, by: scoring, whole)
+                    }.filter { slot.season.contains($0.at) }
+                }
                 for other in others where level.map(other.levels.contains) ?? true {
                     guard source.season.map(other.seasons.contains) ?? true, let run = whole.storedRun(other.run)?.run
                     else { continue }
                     let entry = StoredEntry(score: run.score, at: run.at, metadata: run.metadata)
+                    // A better one would be the entry, unless it has expired or was overwritten.
+                    guard best(of: [rejected, entry], in: whole)?.score == score.score else { continue }
                     if whole.counts(entry, build: run.build, of: user, by: scoring) { candidates.append(entry) }
                 }
                 // An older score may be from a cleared level, so only the levels' own entries vouch for one.

@@ -87,6 +87,9 @@ class ContestSteps(ModerationSteps):
         if season.seals_at and not season.is_sealed and self.now < season.end:
             self.check("POST /seasons/end", lambda: window.end_early(season, self.now), window=name)
             self.audited["season.end"] += 1
+            if "runs" in self.features:
+                # Otherwise its wait for runs could begin on either side of that hour.
+                self.check("POST /clock", lambda: pass_time(self.board, self.now), seconds=1)
             self.move_clocks(1)
 
     # Rewards

@@ -38,7 +38,7 @@ package struct RestoreSurvey: Sendable {
     /// Nil if some are unknown.
     var commitments: [Commitments]? = []
     var projectBans: [[UInt8]] = []
-    /// The claims and strikes that the client has read, by the copy's time of deletion. Not encoded.
+    /// The claims, strikes and verdicts that the client has read, by the copy's time of deletion. Not encoded.
     private(set) var notes: [Timestamp?: [ValueField]] = [:]
 
     init(existing: [LeaderboardKey]) { self.existing = existing }
@@ -46,10 +46,9 @@ package struct RestoreSurvey: Sendable {
     package var isComplete: Bool { commitments != nil }
     package var fingerprint: UInt64 { IDHash(of: commitments?.encoded ?? []).value }
 
-    /// The copies whose notes the client must add.
+    /// The copies whose notes the client must add. One without claims or strikes may still have verdicts.
     package var copiesToRead: [Timestamp?] {
-        (commitments ?? []).filter { $0.bannedNames != nil && !($0.seasons.isEmpty && $0.strikes.isEmpty) }
-            .map(\.deletedAt)
+        (commitments ?? []).filter { $0.bannedNames != nil }.map(\.deletedAt)
     }
 
     package mutating func add(_ page: [ValueField], ofCopy deletedAt: Timestamp?) {

@@ -59,9 +59,15 @@ class ConcurrentSteps(GuestSteps, ContestSteps):
                 self.add_device(session)
 
     def submit_during_ban(self) -> None:
-        score, scope = self.score(self.name, self.user), self.name
-        self.together(Call(self.target(f"PUT /hidden/{self.user}"), partial(self.moderate, self.user, scope, is_banned=True)),
-                      Call(UPDATE, lambda: self.board.submit(score, self.now), score))
+        score, scope, tournament = self.score(self.name, self.user), self.name, self.board.tournament
+        ban = Call(self.target(f"PUT /hidden/{self.user}"), partial(self.moderate, self.user, scope, is_banned=True))
+        update = Call(UPDATE, lambda: self.board.submit(score, self.now), score)
+        if tournament and "leagues" in tournament.rules and not tournament.seat(self.user, self.now):
+            # They don't commute: a banned player has no place in their last season, and so joins a lower league.
+            self.together(ban)
+            self.together(update)
+        else:
+            self.together(ban, update)
 
     def link_during_ban(self) -> None:
         device, login = self.some_device(), self.chance.choice(LOGINS)

@@ -69,8 +69,8 @@ class RunTickets(PlayerTest, BoardTest):
         for text in ("", "a" * 513):
             self.expect("invalid_value", {"ticket": text})
         bare, first, second = self.score({}), self.score(self.start()), self.score(self.start())
-        for update in (bare, first):
-            self.assertIn("code", self.node.ask("POST", "/v1/scores/atomic", {"updates": [update]}, key=player("ann")))
+        for update, code in ((bare, "run_required"), (first, "invalid_value")):
+            self.assertEqual(self.node.ask("POST", "/v1/scores/atomic", {"updates": [update]}, key=player("ann")).get("code"), code)
         batch = self.node.ask("POST", "/v1/scores/update", {"updates": [bare, first, first]}, key=player("ann"))
         self.assertRegex(json.dumps(batch), "run_required.*run_used")
         upload = urllib.request.Request(

@@ -205,9 +205,7 @@ extension Shard {
     ) throws(Refusal) {
         let isUntrusted = passage.isChecked && (offlineSecondsMax != nil || !text.isEmpty)
         let isVerified = isUntrusted && whole.form.definition.contest.runs?.verification != nil
-        if states.atomicSubmissions.demand != nil, isVerified || !text.isEmpty {
-            throw .invalid("atomic", "invalid_value", "A score that needs a ticket or a verdict can't be atomic.")
-        }
+        if states.atomicSubmissions.demand != nil, isVerified || !text.isEmpty { throw .objection(.runNotAtomic) }
         var (operation, late) = (operation, [UInt8]())
         let ticket = try tickets.check(text, for: &operation, isFromPlayer: isUntrusted, in: whole, at: record.time)
         if let offlineSecondsMax, case let now = whole.time(at: record.time), operation.at < now {

@@ -204,7 +204,7 @@ package enum Objection: UInt8, ByteCodedCase {
     case followRefused = 102
     case unknownContact, invalidCode, unknownCircle, notCircleOwner
     case noRuns = 120
-    case runRequired, runInvalid, runExpired, runTooFast, runUsed, unknownRun, runDecided
+    case runRequired, runInvalid, runExpired, runTooFast, runUsed, unknownRun, runDecided, runNotAtomic
 }
 
 extension Submission {

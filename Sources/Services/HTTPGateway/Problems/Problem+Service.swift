@@ -111,6 +111,8 @@ extension Problem {
             self.init(.runUsed, "A ticket counts once. Retry with the same Idempotency-Key, or start a new run.")
         case .unknownRun: self.init(.runNotFound, "The run isn't stored, or belongs to another player.")
         case .runDecided: self.init(.runDecided, "The run has expired or has a different final verdict.")
+        case .runNotAtomic:
+            self.init(.invalidValue, "A score that needs a ticket or a verdict can't be atomic. Submit it by itself.")
         case .noTournament: self.init(.noTournament, "Add tournament to the leaderboard's definition.")
         case .notJoined: self.init(.notJoined, "The user has to join this season of the tournament first.")
         case .joiningClosed: self.init(.joiningClosed, "The time for joining this season is over.")

@@ -89,6 +89,20 @@ class RunResults(BoardTest):
             self.decide(runs[user], verdict)
         self.assertEqual([self.claim("eve"), self.claim("bob")], ["no_reward", "gold"])
 
+    def test_a_rejection_after_the_settlement_pays_no_prize_twice(self) -> None:
+        self.start("twice", rewards=[{"name": "gold", "rank": 1}, {"name": "tin", "rank": 2}])
+        self.play(ann=100, zoe=95, bob=80, cid=70)
+        run = self.finish("eve", 90)
+        self.next_day()
+        self.play(kim=500)
+        self.await_result()
+        for user in ("ann", "zoe"):
+            self.do(f"PUT /hidden/{user}")
+        self.assertEqual(self.claim("bob"), "claims_held")
+        eventually(lambda: self.state(run) == "pending")
+        self.decide(run, "reject")
+        self.assertEqual([self.claim("bob"), self.claim("cid")], ["gold", "tin"])
+
     def test_a_rejected_score_returns_through_no_strike_or_replay(self) -> None:
         self.start("sticks")
         self.play(ann=100, eve=10)
@@ -103,6 +117,15 @@ class RunResults(BoardTest):
         self.replay(windows=[{"name": name, "every": name} for name in ("day", "week")])
         for window in (None, "day", "week"):
             self.assertEqual(self.scores("sticks", window=window), {"ann": 100, "eve": 10}, window)
+
+    def test_a_rejected_score_stays_out_after_a_replay_under_which_it_overflows(self) -> None:
+        column = {"type": "decimal", "order": "asc"}
+        self.start("overflow", columns=[column])
+        self.play(ann=1)
+        self.decide(self.finish("eve", 10**12), "reject")
+        for decimals in (9, 0):
+            self.replay(columns=[column | {"decimals": decimals}])
+        self.assertEqual(self.scores("overflow"), {"ann": 1})
 
     def test_an_entry_falls_back_in_a_window_that_a_replay_added(self) -> None:
         self.start("added")

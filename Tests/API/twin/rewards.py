@@ -142,8 +142,6 @@ class Payout:
         if not self.prize(user):
             raise RefusedError("claims_held" if user in self.withheld else "no_reward")
         if user not in self.claims:
-            if self.query in self.season.unannounced:
-                raise RefusedError("claims_held")
             self.pay("reward.claimed", user, key)
         elif key and key == self.claims[user][0][0]:
             self.board.seen["claim repeated"] += 1
@@ -163,7 +161,8 @@ class Payout:
 
     def pay(self, event: str, user: str, key: str | None) -> None:
         is_suspect = any(review.user == user for review in self.board.moderation.undecided(self.season.review_count))
-        if is_suspect and self.season.has_waited:
+        is_behind_unverified = any(self.places[other]["rank"] < self.places[user]["rank"] for other in self.withheld)
+        if (is_suspect and self.season.has_waited) or is_behind_unverified or self.query in self.season.unannounced:
             raise RefusedError("claims_held")
         self.claims.setdefault(user, []).append((key, self.places[user] | {"claimed_at": text(self.now)}))
         self.announce(event, self.places[user])

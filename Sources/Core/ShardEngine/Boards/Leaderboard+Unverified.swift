@@ -122,6 +122,19 @@ final class RunCheck {
     var nextToRelease = Note.withheldResults
     /// Runs whose prizes were withheld.
     var winners: [RunID] = []
+    /// How many of a result's first places have verdicts, so that claims don't visit them again.
+    private var verifiedPlaces: [[UInt8]: (version: Standings.KeptCache.Version, count: Int)] = [:]
+    private static let resultCountMax = 256
+
+    func verifiedPlaceCount(of result: [UInt8], at version: Standings.KeptCache.Version) -> Int {
+        guard let known = verifiedPlaces[result], known.version == version else { return 0 }
+        return known.count
+    }
+
+    func setVerifiedPlaceCount(_ count: Int, of result: [UInt8], at version: Standings.KeptCache.Version) {
+        if verifiedPlaces.count >= Self.resultCountMax { verifiedPlaces.removeAll() }
+        verifiedPlaces[result] = (version, count)
+    }
 }
 
 extension Note {
@@ -182,18 +195,20 @@ extension Leaderboard {
     ///
     /// - Parameter owner: this leaderboard or the level that is being counted
     func isVoid(_ score: Score, at time: Timestamp, of user: [UInt8], in owner: Leaderboard) -> Bool {
-        guard hasVoidScores, let score = try? typed(score) else { return false }
+        guard hasVoidScores else { return false }
+        // A replay may have changed the decimals since. Scores that no longer fit them all count as equal.
+        let converted = try? typed(score)
+        let score = converted ?? score
         let key = Note.key(Note.unverifiedScores, user, score, at: time)
         if members.notes.contains(prefix: key) { return false }
         let superseded = verifiesRuns ? members.notes.supersededScores(of: user) : SupersededScores()
-        // A replay may have changed the decimals since.
-        var isVoid = superseded.latest.contains { $0.at == time && (try? typed($0.score)) == score }
+        var isVoid = superseded.latest.contains { $0.at == time && (try? typed($0.score)) == converted }
         if superseded.spans(time), !vouches(for: score, at: time, of: user, in: owner) { return true }
         let prefix = Note.key(Note.rejectedScores, user)
         members.notes.forEachNote(withPrefix: prefix) { key, _ in
             var reader = ByteReader(UnsafeRawBufferPointer(rebasing: key.dropFirst(prefix.count)))
             guard let rejected = try? Score(from: &reader), (try? reader.readTime()) == time else { return }
-            if (try? typed(rejected)) == score { isVoid = true }
+            if (try? typed(rejected)) == converted { isVoid = true }
         }
         return isVoid
     }

@@ -158,6 +158,26 @@ final class Standings {
         return place
     }
 
+    /// Whether a winner must wait for another player's verdict. A rejection ahead of them would move them up, and the next
+    /// player would be paid the same prize.
+    func awaitsVerdict(for user: [UInt8]) -> Bool {
+        guard leaderboard.hasUnverifiedScores else { return false }
+        let (check, key) = (leaderboard.runCheck, WithheldResult(season: season.name, scope: scope).key)
+        if scope != .leaderboard, leaderboard.members.notes[key] != nil { return true }
+        guard leaderboard.hasUndecidedEntries, let slot = slot(of: user), let tree = ranking.forest.tree(of: slot)
+        else { return false }
+        let isCached = cohortDimension == nil && leaderboard.verifiesRuns
+        var offset = isCached ? check.verifiedPlaceCount(of: key, at: version) : 0
+        let end = ranking.count(aheadOf: slot, in: board)
+        while offset < end, let entry = ranking.entry(at: offset, in: tree),
+            !leaderboard.withholdsPrize(at: entry.slot, of: board, as: scope, in: season)
+        {
+            offset += 1
+        }
+        if isCached { check.setVerifiedPlaceCount(offset, of: key, at: version) }
+        return offset < end
+    }
+
     /// The number of a player's next league. A player without a place counts as the last.
     func league(of user: [UInt8], after league: Int) -> Int {
         guard let ladder else { return league }
@@ -221,11 +241,14 @@ final class Standings {
         return kept
     }
 
-    private func keptInWholeRanking() -> Kept {
-        let version = KeptCache.Version(
+    private var version: KeptCache.Version {
+        KeptCache.Version(
             content: board.content, edges: board.edgeVersion, hiding: board.members.hidingVersion,
             projectBans: leaderboard.account?.banned?.version,
             clockOffset: leaderboard.form.definition.clockOffsetMilliseconds)
+    }
+
+    private func keptInWholeRanking() -> Kept {
         if let cache = board.keptCache, cache.version == version { return cache.kept }
         let kept = findKept(in: 0)
         board.keptCache = KeptCache(kept, version: version)

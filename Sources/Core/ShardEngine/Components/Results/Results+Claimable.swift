@@ -23,7 +23,8 @@ extension Results {
         guard let whole = shard.inMemory(key) else { return [] }
         return unclaimedSeasons(of: user, selector, in: whole).compactMap { season in
             guard let selected = try? select(key, season, now: now), selected.state == .settled,
-                let id = season.season, let claim = selected.standings?.place(of: user)?.earnedClaim
+                let id = season.season, let standings = selected.standings,
+                let claim = standings.place(of: user)?.earnedClaim, !standings.awaitsVerdict(for: user)
             else { return nil }
             return PlayerData.SeasonClaim(season: id, claim)
         }

@@ -45,13 +45,9 @@ extension Results {
             throw .objection(standings?.hasWithheldPrize == true ? .claimsHeld : .noReward)
         }
         let leaderboard = try shard.defined(key, at: record.time)
-        // A rejection would move the next player into this place.
-        if leaderboard.hasUnverifiedScores, selected.scope != .leaderboard,
-            leaderboard.members.notes[WithheldResult(season: slot.name, scope: selected.scope).key] != nil
-        {
+        if leaderboard.holdsClaim(of: user, in: slot) || standings?.awaitsVerdict(for: user) == true {
             throw .objection(.claimsHeld)
         }
-        if leaderboard.holdsClaim(of: user, in: slot) { throw .objection(.claimsHeld) }
         (claim.claimedAt, claim.requestKey) = (selected.now, requestKey)
         shard.carryOut(
             ClaimOperation(leaderboard: leaderboard.number, season: slot.season.id, user: user, claim: claim),
@@ -72,10 +68,13 @@ extension Results {
         if let requestKey, let earlier = upgrades?.first(where: { $0.claim.requestKey == requestKey }) {
             return (earlier, false)
         }
-        guard let place = selected.standings?.place(of: user), let replaced = place.claim, var claim = place.earnedClaim
+        guard let standings = selected.standings, let place = standings.place(of: user), let replaced = place.claim,
+            var claim = place.earnedClaim
         else { throw .objection(.noReward) }
         guard place.isUpgradable else { throw .objection(.alreadyClaimed) }
-        if leaderboard.holdsClaim(of: user, in: slot) { throw .objection(.claimsHeld) }
+        if leaderboard.holdsClaim(of: user, in: slot) || standings.awaitsVerdict(for: user) {
+            throw .objection(.claimsHeld)
+        }
         (claim.claimedAt, claim.requestKey) = (selected.now, requestKey)
         let upgrade = ClaimUpgrade(claim, replacing: replaced)
         shard.carryOut(

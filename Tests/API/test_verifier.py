@@ -120,6 +120,19 @@ class Push(test_mail.MailTest):
         chat = {"url": self.origin, "format": "slack", "types": ["run.pending"]}
         self.assertIn("Discord and Slack can get", str(self.ask("POST", f"/admin/v1{PROJECT}/endpoints", chat)))
 
+    def test_the_rejection_of_a_ranked_run_is_audited(self) -> None:
+        endpoint = self.subscribe()["id"]
+        self.verifier.responses = {"eve": (200, '{"verdict":"reject"}')}
+        self.ask("PATCH", BOARD, {"runs": {"verify": {"by": "server", "top": 1}}})
+        self.ask("POST", "/v1/scores/update", {"leaderboard": "race", "user": "ann", "score": 9})
+        run = self.ask("POST", f"{BOARD}/runs", {"user": "eve"})
+        self.ask("POST", "/v1/scores/update", {"leaderboard": "race", "user": "eve", "score": 7, "run": run["ticket"]})
+        self.assertEqual(self.ranked(), ["ann", "eve"])
+        self.ask("PATCH", BOARD, {"runs": {"verify": {"by": "server", "top": 2}}})
+        self.expect(run, "rejected")
+        entries = eventually(lambda: self.sql("SELECT actor, target, detail FROM audit_log WHERE action = 'run.reject'"))
+        self.assertEqual(entries, [(f"endpoint {endpoint}", "default/race/eve", run["id"])])
+
     def test_failing_runs_stay_pending_and_stop_no_others(self) -> None:
         self.administer("PATCH", f"{PROJECT}/settings", history="none")
         path = self.subscribe()["path"]

@@ -158,9 +158,10 @@ extension OpenNode {
             sender, service: service, logger: context.logger,
             backlogs: { await node.ownRunBacklogs().filter { directory.openProject($0.leaderboard.project) != nil } },
             decide: { run, verdict, key, endpoint in
-                guard directory.openProject(key.project)?.settings.endpoints.verifier(of: key.id)?.id == endpoint
+                guard let project = directory.openProject(key.project),
+                    project.settings.endpoints.verifier(of: key.id)?.id == endpoint
                 else { throw ServiceError.unavailable("\(endpoint) is no longer the verifier", retryAfter: 1) }
-                try await actions.decidePendingRun(run, verdict, of: key)
+                try await actions.decidePendingRun(run, verdict, of: key, by: endpoint, in: project)
             },
             warn: { try await warnings?.warn(of: $0, since: $1, verifier: $2) })
     }

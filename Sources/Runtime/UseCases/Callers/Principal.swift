@@ -11,7 +11,7 @@ package struct Principal: Sendable {
     let requestID: String
     /// As review decisions store it.
     let name: String
-    /// One of these two is set, except for a node that finishes an erasure.
+    /// One of these two is set, except for a verifier and for a node that finishes an erasure.
     let caller: Caller?
     private let administrator: Administrator?
 
@@ -25,6 +25,12 @@ package struct Principal: Sendable {
         (tenant, self.project, isTestProject) = (project.tenant, project.id, project.environment == .test)
         (requestID, name) = (call.requestID, call.administrator.text)
         (caller, administrator) = (nil, call.administrator)
+    }
+
+    /// A webhook endpoint whose response has a verdict. An admin authorized it by subscribing it to runs.
+    init(verifier: EndpointID, in project: Project) {
+        (tenant, self.project, isTestProject) = (project.tenant, project.id, project.environment == .test)
+        (requestID, name, caller, administrator) = ("", "endpoint \(verifier)", nil, nil)
     }
 
     /// The one who began an erasure, and was authorized then.

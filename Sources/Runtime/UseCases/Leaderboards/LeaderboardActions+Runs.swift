@@ -1,3 +1,4 @@
+package import ControlPlane
 package import Leaderboards
 import NodeCalls
 package import ShardModel
@@ -21,11 +22,20 @@ extension LeaderboardActions {
         ).run
     }
 
-    /// Applies a verifier's response. An admin authorized its endpoint by subscribing it to runs.
+    /// Applies a verifier's response.
     ///
-    /// It isn't audited: the audit log has a limit, so players could push the staff's actions out of it.
-    package func decidePendingRun(_ run: RunID, _ verdict: Verdict, of key: LeaderboardKey) async throws {
-        let user = try await service.answer(RunQuestion(key, run)).value.user
-        _ = try await VerdictRequest(key, run, verdict, user: user, ifPending: true).decide(on: service)
+    /// Only the rejection of a ranked run is audited, since it can change a closed season. The others are as frequent as scores.
+    package func decidePendingRun(
+        _ id: RunID, _ verdict: Verdict, of key: LeaderboardKey, by verifier: EndpointID, in project: Project
+    ) async throws {
+        let run = try await service.answer(RunQuestion(key, id)).value
+        let request = VerdictRequest(key, id, verdict, user: run.user, ifPending: true)
+        if run.isRanked, verdict.kind == .reject {
+            try await audited(
+                "run.reject", key.id, player: run.user, by: Principal(verifier: verifier, in: project),
+                detail: id.description, change: { try await request.decide(on: service) })
+        } else {
+            _ = try await request.decide(on: service)
+        }
     }
 }

@@ -1,3 +1,4 @@
+import Cryptography
 import Leaderboards
 import ShardModel
 import Testing
@@ -53,6 +54,18 @@ struct RunTicketTests {
         let revoking: [LifecycleOperation] = [.deletion, .recreation, .restore, .purge]
         let expected: [Objection?] = revoking.contains(operation) ? [.runInvalid, .runInvalid] : [.runUsed, nil]
         #expect(try [used, unused].map(objection) == expected)
+    }
+
+    @Test("A ticket ages while the shard's time waits for a clock that went back")
+    func clockBehind() throws {
+        try project.redeem(project.issueTicket(1))
+        let (shard, earlier) = (project.shard(of: project.board), project.now.advanced(by: .seconds(-600)))
+        var record = shard.makeRecord(at: earlier)
+        let random = [UInt64](repeating: 2, count: RunTickets.randomCount)
+        let issued = try shard.tickets.issue(
+            to: TestProject.ann, attributes: [], in: project.board, random: random, into: &record)
+        let bytes = try #require(Cryptography.bytes(ofBase64URL: issued.text))
+        #expect(try Ticket.decode(bytes.dropLast(Ticket.signatureByteCount)).startedAt == earlier)
     }
 
     @Test("Issuing a ticket writes nothing, and no ticket reaches the log")

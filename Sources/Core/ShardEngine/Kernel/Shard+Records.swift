@@ -33,7 +33,7 @@ extension Shard {
 
     /// Like `makeRecord(at:)`, in the memory of a record that is no longer needed.
     package func makeRecord(at now: Timestamp, reusing record: consuming RecordBuilder) -> RecordBuilder {
-        RecordBuilder(time: max(now, time), room: settings.records, reusing: record.writer)
+        RecordBuilder(time: max(now, time), clockTime: now, room: settings.records, reusing: record.writer)
     }
 
     package func noteTie(_ number: UInt64, into record: inout RecordBuilder) {

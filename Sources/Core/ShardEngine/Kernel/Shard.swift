@@ -113,7 +113,7 @@ package final class Shard {
 
     /// Starts a record. Its time is never earlier than that of the previous one, even if the clock goes back.
     package func makeRecord(at now: Timestamp) -> RecordBuilder {
-        RecordBuilder(time: max(now, time), room: settings.records)
+        RecordBuilder(time: max(now, time), clockTime: now, room: settings.records, reusing: ByteWriter(capacity: 512))
     }
 
     /// Whether every node can read what a `LogRevision` introduced. Only the owner may ask, never a replay.

@@ -126,6 +126,8 @@ package struct RecordBuilder: ~Copyable {
     var writer: ByteWriter
     let headerByteCount: Int
     package let time: Timestamp
+    /// Earlier than `time` while the shard's data is ahead of the clock. Not logged.
+    let clockTime: Timestamp
     let room: RecordRoom
     /// Whether the step's last command was refused only because this record had no room for it.
     package internal(set) var isPutOff = false
@@ -143,11 +145,12 @@ package struct RecordBuilder: ~Copyable {
     var starts: [Int]?
 
     package init(time: Timestamp, room: RecordRoom = RecordRoom()) {
-        self.init(time: time, room: room, reusing: ByteWriter(capacity: 512))
+        self.init(time: time, clockTime: time, room: room, reusing: ByteWriter(capacity: 512))
     }
 
-    init(time: Timestamp, room: RecordRoom, reusing memory: consuming ByteWriter) {
+    init(time: Timestamp, clockTime: Timestamp, room: RecordRoom, reusing memory: consuming ByteWriter) {
         self.time = time
+        self.clockTime = clockTime
         self.room = room
         writer = memory
         writer.truncate(to: 0)

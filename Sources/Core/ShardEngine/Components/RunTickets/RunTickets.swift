@@ -43,7 +43,10 @@ package struct RunTickets {
         var unused = random.dropFirst()
         storeKeys(of: key, random: { unused.removeFirst() }, into: &record)
         let end = min(now.advanced(by: .seconds(rule.ticketSeconds)), season?.closesAt ?? .never)
-        var ticket = Ticket(id: RunID(value: random[0]), startedAt: now, expiresAt: end)
+        // While the shard's time waits for a clock that went back, a ticket of that time would never age.
+        var start = whole.time(at: record.clockTime)
+        if let season { start = max(start, season.start) }
+        var ticket = Ticket(id: RunID(value: random[0]), startedAt: start, expiresAt: end)
         guard let text = user.withUnsafeBytes({ ticket.sign(for: $0, on: levels, season: season?.name, in: whole) })
         else { throw .objection(shard.mayWrite(revision: 3) ? .busy : .olderNodes) }
         return IssuedTicket(id: ticket.id, text: text, seed: ticket.seed, expiresAt: end)
@@ -121,7 +124,7 @@ package struct RunTickets {
 
     /// Nil if seeds are fresh, or the window has no season at that time.
     private func seedSeason(of whole: Leaderboard, at time: Timestamp)
-        -> (name: SeasonName, lastInstant: Timestamp, closesAt: Timestamp)?
+        -> (name: SeasonName, start: Timestamp, lastInstant: Timestamp, closesAt: Timestamp)?
     {
         guard let name = whole.form.definition.contest.runs?.window,
             let window = whole.form.definition.windows.first(where: { $0.name == name }),
@@ -131,7 +134,8 @@ package struct RunTickets {
         // The slot of a backfill closes after the grace period.
         let closesAt = min(window.closing(of: season) ?? .never, slot?.closesAt ?? .never)
         let lastInstant = Timestamp(milliseconds: (season.end ?? .never).milliseconds - 1)
-        return (SeasonName(window: name, id: season.id), lastInstant, slot?.isClosed == true ? time : closesAt)
+        let id = SeasonName(window: name, id: season.id)
+        return (id, season.start, lastInstant, slot?.isClosed == true ? time : closesAt)
     }
 
     private func revokeAll(in whole: Leaderboard, _ record: inout RecordBuilder) {

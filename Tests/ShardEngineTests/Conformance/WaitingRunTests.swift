@@ -157,6 +157,20 @@ struct WaitingRunTests {
         #expect(try project.finishRun(TestProject.ann, 1).pendingRun != nil)
     }
 
+    @Test("A run counts without its attachment if other writes have used up its room")
+    func fullPlan() throws {
+        try project.requireVerdicts { ($0.dimensions, $0.runDimensions) = (["clan", "car"], ["car"]) }
+        let (shard, attachment) = (harness.shard, [UInt8](repeating: 7, count: 5000))
+        let outcome = try project.finishRun(bob, 5, attachment: attachment) { $0.attributes = [("car", "red")] }
+        let limit = shard.usage(of: project.name).holdings.storedBytes + 1000
+        shard.quotas.setBudgets { Budget(PlanLimits(storedBytesMax: limit), used: shard.usage(of: $0).holdings) }
+        #expect(try decide(outcome, .accept) == .accepted)
+        #expect(shard.usage(of: project.name).holdings.storedBytes <= limit)
+        let run = try shard.runs.run(#require(outcome.pendingRun), in: project.board, now: project.now)
+        #expect(run.reason?.hasPrefix("It counts without its attachment") == true)
+        try expectSameReplay()
+    }
+
     @Test("Waiting and unchanged scores count towards the pace, and its review doesn't show them")
     func pace() throws {
         try project.requireVerdicts()

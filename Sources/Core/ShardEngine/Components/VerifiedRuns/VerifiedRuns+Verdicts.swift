@@ -29,6 +29,7 @@ extension VerifiedRuns {
         let isOverdue = !run.isRanked && run.expiresAt ?? .never <= whole.time(at: record.time)
         if run.state.isFinal || isOverdue { throw .objection(.runDecided) }
         try record.reserve(record.room.scoreByteCountMax)
+        var reason = verdict.reason
         switch verdict.kind {
         case .review:
             (stored.run.state, stored.run.reason) = (.review, verdict.reason ?? run.reason)
@@ -40,9 +41,15 @@ extension VerifiedRuns {
             finish(stored, as: .expired, reason: "Its level was cleared.", in: whole, &record)
             return whole.shownRun(id)
         case .accept:
-            let evidence = whole.members.evidence(of: id)
-            guard let bytes = evidence.piece == nil ? evidence.bytes ?? [] : attachment else { return nil }
-            guard evidence.piece == nil || bytes.count == run.attachmentByteCount else { throw .objection(.busy) }
+            var bytes: [UInt8] = []
+            if hasRoom(forCopiesOf: stored, in: whole) {
+                let evidence = whole.members.evidence(of: id)
+                guard let found = evidence.piece == nil ? evidence.bytes ?? [] : attachment else { return nil }
+                guard evidence.piece == nil || found.count == run.attachmentByteCount else { throw .objection(.busy) }
+                bytes = found
+            } else {
+                reason = "It counts without its attachment, because the game has reached its storage limit."
+            }
             do { try accept(whole.droppingOutdatedValues(of: stored), attachment: bytes, in: whole, &record) } catch {
                 if error == .objection(.busy) { throw error }
                 // A refusal would have the verifier try again, while the run holds its season.
@@ -50,8 +57,18 @@ extension VerifiedRuns {
                 return whole.shownRun(id)
             }
         }
-        finish(stored, as: state, reason: verdict.reason, in: whole, &record)
+        finish(stored, as: state, reason: reason, in: whole, &record)
         return whole.shownRun(id)
+    }
+
+    /// Whether the plan has room for the levels' copies of an attachment. Other leaderboards don't see their reservation.
+    private func hasRoom(forCopiesOf stored: StoredRun, in whole: Leaderboard) -> Bool {
+        // Once parts are staged, this has held, and they count as stored bytes.
+        if whole.members.notes.contains(prefix: AttachmentNote.upload(stored.run.id.value, of: stored.run.user)) {
+            return true
+        }
+        let growth = Holdings(storedBytes: stored.reserved.attachmentBytes)
+        return (try? shard.account(of: whole.key.project).require(growth)) != nil
     }
 
     /// Enters a waiting run at its original time. The plan and a tournament's attempts were checked when it arrived.

@@ -74,6 +74,14 @@ class RunResults(BoardTest):
         self.await_result()
         self.assertEqual((self.state(run), self.ranks()), ("expired", {"ann": 1}))
 
+    def test_moderators_take_over_the_runs_of_a_server(self) -> None:
+        self.start("handover")
+        run = self.finish("ann", 5)
+        self.do("PATCH", {"runs": {"verify": {"by": "moderator"}}})
+        eventually(lambda: self.state(run) == "review")
+        self.do("PATCH", {"runs": {"verify": {"by": "server"}}})
+        self.assertEqual(self.state(run), "review")
+
     def test_a_ban_after_the_closing_pays_no_unverified_entry(self) -> None:
         self.start("ban")
         self.play(ann=100)

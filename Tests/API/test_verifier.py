@@ -170,6 +170,19 @@ class Push(test_mail.MailTest):
         self.expect(run, "accepted")
         self.assertEqual(self.ranked(), ["ann", "bob"])
 
+    def test_restoring_the_leaderboard_sends_a_deferred_run_again(self) -> None:
+        def laurel(*arguments: str) -> None:
+            execute(PROGRAMS / "laurel", *arguments, "--admin", f"127.0.0.1:{self.ports['admin']}", cwd=self.folder)
+
+        path = self.subscribe()["path"]
+        self.verifier.responses = {"ann": (202, "")}
+        run = self.play("ann")
+        eventually(lambda: self.ask("GET", f"{path}/deliveries?state=delivered")["items"])
+        laurel("backup", "backup", "--no-verify")
+        self.verifier.responses = {}
+        laurel("restore-part", "backup", "--project", "default", "--leaderboard", "race", "--replace")
+        self.expect(run, "accepted")
+
     def test_a_copy_and_a_node_without_a_history_call_nobody_but_take_verdicts(self) -> None:
         def pull(user: str) -> None:
             run = self.play(user)

@@ -46,6 +46,16 @@ struct RunQueueTests {
         #expect(times == [0, 5, 305, 2105, 3905])
     }
 
+    @Test("A person who keeps resuming the endpoint gets a run less and less often")
+    mutating func repeatedHurry() {
+        list(players: [1])
+        let times: [Int] = (0..<100).filter { second in
+            queue.hurry(at: .seconds(second))
+            return !send(at: second, .deferred).isEmpty
+        }
+        #expect(times == [0, 1, 2, 3, 5, 9, 17, 33, 65])
+    }
+
     @Test("Successes allow one early attempt for each wait, and only a person repeats a deferred run")
     mutating func earlyAttempts() {
         list(players: [1])

@@ -245,6 +245,8 @@ class RunBoard(Board):
         return superseded
 
     def expire_runs(self, now: datetime) -> None:
+        for run in self.listed("pending") if self.verification.get("by") == "moderator" else []:
+            run.state = "review"
         for run in [run for run in self.runs if run.expires_at and run.expires_at <= now]:
             if run.is_ranked:
                 run.state, run.expires_at = "review", None

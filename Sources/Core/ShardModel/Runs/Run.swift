@@ -131,6 +131,8 @@ package struct RunBacklog: Hashable, Sendable, FieldCoded {
     /// Increases when a run becomes pending.
     package var stamp = 0
     package var waitSeconds = 0
+    /// The leaderboard's number in its shard, which changes when a restore replaces it. Not stored or sent.
+    package var number: UInt32?
 
     package init(_ leaderboard: LeaderboardKey) { self.leaderboard = leaderboard }
 

@@ -16,6 +16,9 @@ struct RunQueue {
         var dueAt: Duration? = .zero
         /// The queue's `successCount` at the last scheduled failure. A later success allows one early attempt.
         var successCount = Int.max
+        /// Nil unless it was sent since the last `hurry`.
+        var sentAt: Duration?
+        var hurryCount = 0
     }
 
     enum Outcome {
@@ -50,9 +53,16 @@ struct RunQueue {
         if !failing.isEmpty { failing.formIntersection(pending.map(\.user)) }
     }
 
-    /// Makes every run due, because a person has changed, tested or resumed the endpoint.
+    /// Sends every run again, because a person has changed, tested or resumed the endpoint, or restored the leaderboard.
+    ///
+    /// Nobody pays for that, so a run's rest doubles each time, from a quarter of a second to about half an hour.
     mutating func hurry(at now: Duration) {
-        for index in entries.indices { (entries[index].dueAt, entries[index].failureCount) = (now, 0) }
+        for (index, entry) in entries.enumerated() {
+            guard let sentAt = entry.sentAt else { continue }
+            entries[index].dueAt = max(now, sentAt + .milliseconds(250 << min(entry.hurryCount, 13)))
+            (entries[index].sentAt, entries[index].failureCount) = (nil, 0)
+            entries[index].hurryCount += 1
+        }
         searchAt = .zero
     }
 
@@ -61,8 +71,8 @@ struct RunQueue {
     /// - Parameter admits: whether the project, whose leaderboards share its requests, has room for a player's run
     mutating func next(at now: Duration, admits: (_ user: [UInt8], _ isRetry: Bool) -> Bool) -> Entry? {
         guard busy.count < Self.requestCountMax, let searchAt, searchAt <= now else { return nil }
-        var (found, soonest) = (Entry?.none, Duration?.none)
-        for entry in entries {
+        var (found, soonest) = (Int?.none, Duration?.none)
+        for (index, entry) in entries.enumerated() {
             guard let due = entry.dueAt, !busy.contains(entry.user) else { continue }
             let isRetry = entry.attemptCount > 0 || failing.contains(entry.user)
             if due > now, entry.successCount >= successCount {
@@ -70,14 +80,21 @@ struct RunQueue {
             } else if !admits(entry.user, isRetry) {
                 soonest = now + Self.admissionInterval
             } else if !isRetry {
-                found = entry
+                found = index
                 break
-            } else if busy.count < Self.requestCountMax / 2, entry.attemptCount < found?.attemptCount ?? .max {
-                found = entry
+            } else if busy.count < Self.requestCountMax / 2,
+                entry.attemptCount < found.map({ entries[$0].attemptCount }) ?? .max
+            {
+                found = index
             }
         }
-        if let found { busy.insert(found.user) } else { self.searchAt = soonest }
-        return found
+        guard let found else {
+            self.searchAt = soonest
+            return nil
+        }
+        busy.insert(entries[found].user)
+        entries[found].sentAt = now
+        return entries[found]
     }
 
     mutating func finish(_ sent: Entry, _ outcome: Outcome, at now: Duration, jitter: Double) {

@@ -18,6 +18,8 @@ package actor RunSender: Service {
 
     private struct Board {
         var backlog: RunBacklog?
+        /// That of the last backlog.
+        var number: UInt32?
         var endpoint: WebhookEndpoint?
         var queue = RunQueue()
         /// The backlog that the queue reflects.
@@ -120,8 +122,8 @@ package actor RunSender: Service {
             let key = backlog.leaderboard
             var board = old.removeValue(forKey: key) ?? Board()
             let endpoint = endpoints[key.project]?.verifier(of: key.id)
-            if endpoint != board.endpoint { board.queue.hurry(at: uptime) }
-            (board.backlog, board.endpoint, board.seenAt) = (backlog, endpoint, uptime)
+            if endpoint != board.endpoint || backlog.number != board.number { board.queue.hurry(at: uptime) }
+            (board.backlog, board.number, board.endpoint, board.seenAt) = (backlog, backlog.number, endpoint, uptime)
             boards[key] = board
         }
         for (key, var board) in old

@@ -202,8 +202,17 @@ extension Leaderboard {
         return Array(found.sorted { $0.number < $1.number }.prefix(limit))
     }
 
-    /// The real time at which a run expires or is deleted.
-    var nextRunExpiry: Timestamp? { firstTime(in: RunNote.deadlines).map { form.definition.realTime(of: $0) } }
+    /// The real time at which a run expires, is deleted or goes to the moderators.
+    var nextRunExpiry: Timestamp? {
+        guard let deadline = firstTime(in: RunNote.deadlines) else { return nil }
+        return runForModerators == nil ? form.definition.realTime(of: deadline) : createdAt
+    }
+
+    /// A run that still waits for a server, although the leaderboard has switched to moderators.
+    var runForModerators: RunID? {
+        guard form.definition.contest.runs?.verification?.verifier == .moderator else { return nil }
+        return runIDs(withPrefix: RunNote.pending, limit: 1).first
+    }
 
     /// Nil unless runs are waiting.
     var runBacklog: RunBacklog? {

@@ -45,6 +45,7 @@ package struct VerifiedRuns {
                 case nil: nil
                 }
             backlog?.leaderboard = key
+            backlog?.number = shard.numbers[key]
             if let backlog { found.append(backlog) } else { shard.states.runs.remove(key) }
         }
         return found
@@ -93,13 +94,19 @@ package struct VerifiedRuns {
         shard.removeNotes(AttachmentNote.upload(stored.run.id.value, of: stored.run.user), of: whole, &record)
     }
 
-    /// Ends the waits that are over and deletes old runs, until the step is large enough. Returns how many there were.
+    /// Ends the waits that are over, deletes old runs and hands runs to moderators, until the step is large enough.
+    /// Returns how many there were.
     func expire(in whole: Leaderboard, into record: inout RecordBuilder) -> Int {
         var count = 0
-        while count < 64, record.hasRoomForDueWork, whole.nextRunExpiry ?? .never <= record.time,
-            var stored = whole.runIDs(withPrefix: RunNote.deadlines, limit: 1).first.flatMap(whole.storedRun)
-        {
-            if stored.run.state.isFinal {
+        while count < 64, record.hasRoomForDueWork, whole.nextRunExpiry ?? .never <= record.time {
+            let handedOver = whole.runForModerators
+            guard let id = handedOver ?? whole.runIDs(withPrefix: RunNote.deadlines, limit: 1).first,
+                var stored = whole.storedRun(id)
+            else { break }
+            if handedOver != nil {
+                stored.run.state = .review
+                save(stored, in: whole, &record)
+            } else if stored.run.state.isFinal {
                 delete(stored.run.id, in: whole, &record)
             } else if stored.run.isRanked {
                 // An outage of the verifier must not remove honest entries.

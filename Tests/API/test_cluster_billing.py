@@ -1,5 +1,6 @@
 """Nodes share the tenants' usage reports, statements and purges, and bill nothing twice."""
 
+import re
 import struct
 import time
 from datetime import datetime
@@ -86,8 +87,9 @@ class BillingTest(ClusterTest):
         return {node for _, node in self.reporters}
 
     def check_statements(self) -> None:
-        closed = f"closed 2025-03 with {len(TENANTS)} statements"
-        slowly(lambda: any(closed in log.read_text() for log in self.cluster.folder.glob("node-*.log")))
+        # In an upgrade, the last release may close it, in its own words.
+        closed = re.compile(f"(closed 2025-03|2025-03 is closed,) with {len(TENANTS)} statements")
+        slowly(lambda: any(closed.search(log.read_text()) for log in self.cluster.folder.glob("node-*.log")))
         for tenant in TENANTS:
             statement = self.cluster.administer(f"GET /tenants/{tenant}/statements/2025-03")
             self.assertIsNotNone(statement["closed_at"])

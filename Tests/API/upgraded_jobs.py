@@ -14,7 +14,10 @@ class Mixed(Sending):
     """Each node runs the earlier program until it is restarted."""
 
     def program(self, name: str) -> list[str | Path]:
-        return super().program(name) if (self.folder / f"{name}.log").exists() else [EARLIER]
+        if (self.folder / f"{name}.log").exists():
+            return super().program(name)
+        # It follows a jump of the clock at once, and has no such setting.
+        return ["env", "--unset=LAUREL_CLOCK_CONFIRM_SECONDS", EARLIER]
 
 
 class Upgrade(JobsTest):

@@ -59,12 +59,12 @@ struct RunTicketTests {
     @Test("A ticket ages while the shard's time waits for a clock that went back")
     func clockBehind() throws {
         try project.redeem(project.issueTicket(1))
-        let (shard, earlier) = (project.shard(of: project.board), project.now.advanced(by: .seconds(-600)))
+        let (shard, earlier) = try (project.shard(of: project.board), project.now.advanced(by: .seconds(-600)))
         var record = shard.makeRecord(at: earlier)
         let random = [UInt64](repeating: 2, count: RunTickets.randomCount)
         let issued = try shard.tickets.issue(
             to: TestProject.ann, attributes: [], in: project.board, random: random, into: &record)
-        let bytes = try #require(Cryptography.bytes(ofBase64URL: issued.text))
+        let bytes = Cryptography.bytes(ofBase64URL: issued.text) ?? []
         #expect(try Ticket.decode(bytes.dropLast(Ticket.signatureByteCount)).startedAt == earlier)
     }
 

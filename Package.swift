@@ -346,6 +346,9 @@ let simulated: Set<String> = rawMemory.subtracting(cold).union([
 /// `make check` sets it. A setting rather than a flag, because flags also reach the libraries.
 let strict: [SwiftSetting] = Context.environment["LAUREL_STRICT"] == "1" ? [.treatAllWarnings(as: .error)] : []
 
+/// `make package` sets it. No tests link that build, and it must be small, which unoptimised code isn't.
+let isPackage: Bool = Context.environment["LAUREL_PACKAGE"] == "1"
+
 let features: [SwiftSetting] = [
     "ExistentialAny", "InferIsolatedConformances", "InternalImportsByDefault", "MemberImportVisibility",
     "NonisolatedNonsendingByDefault",
@@ -361,9 +364,10 @@ let staticLibraries: [String] = [
 for target in modules + loadTools + tests {
     // Checks of exclusive access cost a twentieth of a command's time, so only debug builds have them. Tests link the
     // same modules as the programs, so that everything is compiled once.
-    var release: [String] = ["-enforce-exclusivity=unchecked"] + (target.type == .executable ? [] : ["-enable-testing"])
+    var release: [String] = ["-enforce-exclusivity=unchecked"]
+    if target.type != .executable, !isPackage { release.append("-enable-testing") }
     var settings: [SwiftSetting] = features + strict
-    if cold.contains(target.name) { release += ["-Onone", "-no-emit-module-separately-wmo"] }
+    if cold.contains(target.name) { release += [isPackage ? "-Osize" : "-Onone", "-no-emit-module-separately-wmo"] }
     if rawMemory.contains(target.name) { settings.append(.strictMemorySafety()) }
     if simulated.contains(target.name), !strict.isEmpty {
         let flags = ["-O", "-wmo", "-disable-batch-mode", "-num-threads", "2", "-assert-config", "Debug"]

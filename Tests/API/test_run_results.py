@@ -111,6 +111,23 @@ class RunResults(BoardTest):
         self.decide(run, "reject")
         self.assertEqual([self.claim("bob"), self.claim("cid")], ["gold", "tin"])
 
+    def test_a_claim_far_down_waits_only_for_the_verdicts_ahead_of_it(self) -> None:
+        self.start("deep", rewards=[{"name": "tin", "rank": 40_000}])
+        for first in range(0, 40_000, 500):
+            updates = [{"leaderboard": "deep", "user": f"p{rank}", "score": 50_000 - rank} for rank in range(first + 1, first + 501)]
+            self.assertNotIn("code", self.node.ask("POST", "/v1/scores/update", {"updates": updates}))
+        run = self.finish("eve", 5)
+        self.play(bob=1)
+        self.next_day()
+        eventually(lambda: self.claim("p1") == "tin")
+        self.assertEqual(self.claim("p40000"), "tin")
+        for user in ("p2", "p3"):
+            self.do(f"PUT /hidden/{user}")
+        self.assertEqual([self.claim("bob"), self.claim("p39999")], ["claims_held", "tin"])
+        eventually(lambda: self.state(run) == "pending")
+        self.decide(run, "accept")
+        self.assertEqual(self.claim("bob"), "tin")
+
     def test_a_rejected_score_returns_through_no_strike_or_replay(self) -> None:
         self.start("sticks")
         self.play(ann=100, eve=10)

@@ -21,7 +21,8 @@ extension ShardActor {
     ) async throws(ServiceError) -> Positioned<Change.Answer> {
         for _ in 0..<Self.attemptCountMax {
             if let answer = try await applyIfThereIsRoom(change) { return answer }
-            try await awaitNextRecord()
+            // A step that only read leaves no record to wait for.
+            if commits.hasRecord { try await awaitNextRecord() } else { try await laterTurn(of: change.key.project) }
         }
         throw .overloaded(retryAfter: 1)
     }

@@ -12,11 +12,12 @@ struct RunResultTests {
     /// Only the first place is verified. Ann holds it with a trusted 100.
     init() throws { try self.init(settings: ShardSettings()) }
 
-    private init(settings: ShardSettings) throws {
+    private init(settings: ShardSettings, rewards: [Reward] = []) throws {
         var definition = LeaderboardDefinition(
             columns: [Examples.column()],
             windows: [WindowDefinition(name: "day", schedule: .every(CalendarCycle(.day)))])
         (definition.dimensions, definition.runDimensions) = (["track"], ["track"])
+        definition.contest.rewards = rewards
         definition.contest.runs = RunRule()
         definition.contest.runs?.verification = .init()
         definition.contest.runs?.verification?.topCount = 1
@@ -84,6 +85,40 @@ struct RunResultTests {
         try game.work()
         let tally = try game.boards()[0].runTally
         #expect([tally.waitingCount, tally.rankedCount] == [3, 1])
+    }
+
+    @Test("A claim far down a ranking checks the places ahead of it in several steps, and only once")
+    func deepClaim() throws {
+        var reward = Reward(name: "tin", window: "day")
+        reward.rank = 20_001
+        let game = try Self(settings: ShardSettings(), rewards: [reward])
+        for number in Int64(0)..<20_000 { try game.harness.enter("p\(number)", 50_000 - number) }
+        try game.play("bob", 1)
+        for _ in 0..<100 { try game.finishDueWork() }
+        game.harness.now = game.harness.now.advanced(by: .seconds(86_400))
+        for _ in 0..<100 { try game.finishDueWork() }
+        #expect(try game.boards()[0].runIDs(in: .unverified).count == 1)
+        #expect(try ["p19998", "p19998", "p19999"].map(game.isClaimPutOff) == [true, false, false])
+    }
+
+    private func finishDueWork() throws {
+        harness.commit()
+        harness.now = harness.now.advanced(by: .seconds(1))
+        try harness.closeDueSeasons()
+    }
+
+    /// Throws if the claim is refused.
+    private func isClaimPutOff(of user: String) throws -> Bool {
+        let board = BoardSelector(window: "day", season: BoardSelector.previousSeason)
+        try harness.load(harness.shard.missing(for: key, board, now: harness.now))
+        return try harness.command { shard, record throws(Refusal) in
+            do throws(Refusal) {
+                _ = try shard.results.claim(key, board, for: Array(user.utf8), requestKey: nil, into: &record)
+            } catch {
+                guard record.isPutOff else { throw error }
+            }
+            return record.isPutOff
+        }.get()
     }
 
     private func play(_ user: String, _ score: Int64, on track: String = "alps", at time: Timestamp? = nil) throws {

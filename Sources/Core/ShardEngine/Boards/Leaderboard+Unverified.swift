@@ -106,6 +106,12 @@ final class RunCheck {
         }
     }
 
+    /// Everything that decides which of a result's places lack a verdict.
+    struct Version: Equatable {
+        let places: Standings.KeptCache.Version
+        let definition: UInt32
+    }
+
     var search = Pass()
     /// The leaderboard and its parts that are left to search, the next one last.
     var owners: [UInt32] = []
@@ -123,15 +129,15 @@ final class RunCheck {
     /// Runs whose prizes were withheld.
     var winners: [RunID] = []
     /// How many of a result's first places have verdicts, so that claims don't visit them again.
-    private var verifiedPlaces: [[UInt8]: (version: Standings.KeptCache.Version, count: Int)] = [:]
+    private var verifiedPlaces: [[UInt8]: (version: Version, count: Int)] = [:]
     private static let resultCountMax = 256
 
-    func verifiedPlaceCount(of result: [UInt8], at version: Standings.KeptCache.Version) -> Int {
+    func verifiedPlaceCount(of result: [UInt8], at version: Version) -> Int {
         guard let known = verifiedPlaces[result], known.version == version else { return 0 }
         return known.count
     }
 
-    func setVerifiedPlaceCount(_ count: Int, of result: [UInt8], at version: Standings.KeptCache.Version) {
+    func setVerifiedPlaceCount(_ count: Int, of result: [UInt8], at version: Version) {
         if verifiedPlaces.count >= Self.resultCountMax { verifiedPlaces.removeAll() }
         verifiedPlaces[result] = (version, count)
     }

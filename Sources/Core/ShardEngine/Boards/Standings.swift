@@ -160,22 +160,28 @@ final class Standings {
 
     /// Whether a winner must wait for another player's verdict. A rejection ahead of them would move them up, and the next
     /// player would be paid the same prize.
-    func awaitsVerdict(for user: [UInt8]) -> Bool {
+    ///
+    /// Returns nil if `placeCountMax` places didn't settle it. The next call continues behind them.
+    func awaitsVerdict(for user: [UInt8], visiting placeCountMax: Int) -> Bool? {
         guard leaderboard.hasUnverifiedScores else { return false }
         let (check, key) = (leaderboard.runCheck, WithheldResult(season: season.name, scope: scope).key)
         if scope != .leaderboard, leaderboard.members.notes[key] != nil { return true }
         guard leaderboard.hasUndecidedEntries, let slot = slot(of: user), let tree = ranking.forest.tree(of: slot)
         else { return false }
-        let isCached = cohortDimension == nil && leaderboard.verifiesRuns
+        // A cohort is small enough to visit each time.
+        let isCached = cohortDimension == nil
+        let version = RunCheck.Version(places: self.version, definition: leaderboard.form.definition.version)
         var offset = isCached ? check.verifiedPlaceCount(of: key, at: version) : 0
-        let end = ranking.count(aheadOf: slot, in: board)
-        while offset < end, let entry = ranking.entry(at: offset, in: tree),
-            !leaderboard.withholdsPrize(at: entry.slot, of: board, as: scope, in: season)
-        {
+        defer { if isCached { check.setVerifiedPlaceCount(offset, of: key, at: version) } }
+        let (end, limit) = (ranking.count(aheadOf: slot, in: board), isCached ? offset + placeCountMax : .max)
+        while offset < end {
+            guard offset < limit else { return nil }
+            guard let entry = ranking.entry(at: offset, in: tree),
+                !leaderboard.withholdsPrize(at: entry.slot, of: board, as: scope, in: season)
+            else { return true }
             offset += 1
         }
-        if isCached { check.setVerifiedPlaceCount(offset, of: key, at: version) }
-        return offset < end
+        return false
     }
 
     /// The number of a player's next league. A player without a place counts as the last.

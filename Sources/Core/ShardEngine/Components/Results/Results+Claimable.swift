@@ -16,7 +16,8 @@ extension Results {
             .filter { seen.insert($0).inserted }
     }
 
-    /// The claims that would succeed now, the latest season first.
+    /// The claims that would succeed now, the latest season first. Far down a ranking, only the claim itself finds out
+    /// whether it must wait for a verdict.
     package func claimable(by user: [UInt8], _ key: LeaderboardKey, _ selector: BoardSelector, now: Timestamp)
         -> [PlayerData.SeasonClaim]
     {
@@ -24,7 +25,8 @@ extension Results {
         return unclaimedSeasons(of: user, selector, in: whole).compactMap { season in
             guard let selected = try? select(key, season, now: now), selected.state == .settled,
                 let id = season.season, let standings = selected.standings,
-                let claim = standings.place(of: user)?.earnedClaim, !standings.awaitsVerdict(for: user)
+                let claim = standings.place(of: user)?.earnedClaim,
+                standings.awaitsVerdict(for: user, visiting: 1024) != true
             else { return nil }
             return PlayerData.SeasonClaim(season: id, claim)
         }

@@ -41,13 +41,12 @@ extension Results {
             return page
         }
         let standings = selected.standings
-        guard var claim = standings?.place(of: user)?.earnedClaim else {
+        guard let standings, var claim = standings.place(of: user)?.earnedClaim else {
             throw .objection(standings?.hasWithheldPrize == true ? .claimsHeld : .noReward)
         }
         let leaderboard = try shard.defined(key, at: record.time)
-        if leaderboard.holdsClaim(of: user, in: slot) || standings?.awaitsVerdict(for: user) == true {
-            throw .objection(.claimsHeld)
-        }
+        if leaderboard.holdsClaim(of: user, in: slot) { throw .objection(.claimsHeld) }
+        try requireVerdicts(aheadOf: user, in: standings, &record)
         (claim.claimedAt, claim.requestKey) = (selected.now, requestKey)
         shard.carryOut(
             ClaimOperation(leaderboard: leaderboard.number, season: slot.season.id, user: user, claim: claim),
@@ -72,15 +71,22 @@ extension Results {
             var claim = place.earnedClaim
         else { throw .objection(.noReward) }
         guard place.isUpgradable else { throw .objection(.alreadyClaimed) }
-        if leaderboard.holdsClaim(of: user, in: slot) || standings.awaitsVerdict(for: user) {
-            throw .objection(.claimsHeld)
-        }
+        if leaderboard.holdsClaim(of: user, in: slot) { throw .objection(.claimsHeld) }
+        try requireVerdicts(aheadOf: user, in: standings, &record)
         (claim.claimedAt, claim.requestKey) = (selected.now, requestKey)
         let upgrade = ClaimUpgrade(claim, replacing: replaced)
         shard.carryOut(
             UpgradeOperation(leaderboard: leaderboard.number, season: slot.season.id, user: user, upgrade: upgrade),
             into: &record)
         return (upgrade, true)
+    }
+
+    /// Puts the claim off if there are more places to check than fit a step.
+    private func requireVerdicts(aheadOf user: [UInt8], in standings: Standings, _ record: inout RecordBuilder)
+        throws(Refusal)
+    {
+        guard let mustWait = standings.awaitsVerdict(for: user, visiting: 16_384) else { throw record.putOff() }
+        if mustWait { throw .objection(.claimsHeld) }
     }
 }
 

@@ -133,6 +133,16 @@ class Push(test_mail.MailTest):
         entries = eventually(lambda: self.sql("SELECT actor, target, detail FROM audit_log WHERE action = 'run.reject'"))
         self.assertEqual(entries, [(f"endpoint {endpoint}", "default/race/eve", run["id"])])
 
+    def test_a_response_that_holds_no_usable_verdict_fails_with_its_cause(self) -> None:
+        path, large = self.subscribe()["path"], json.dumps({"verdict": "accept", "log": "x" * 70_000})
+        self.verifier.responses = {"a": (202, '{"verdict":"acept"}'), "b": (202, json.dumps({"verdict": "reject", "reason": "x" * 501})),
+                                   "c": (200, large), "d": (202, large)}
+        for user in self.verifier.responses:
+            self.play(user)
+        eventually(lambda: len(self.ask("GET", f"{path}/deliveries?state=failed")["items"]) == 4)
+        failed = [json.dumps(each) for each in self.ask("GET", f"{path}/deliveries?state=failed")["items"]]
+        self.assertEqual([sum(cause in each for each in failed) for cause in ("needs a verdict", "larger than 64 KiB")], [2, 2])
+
     def test_failing_runs_stay_pending_and_stop_no_others(self) -> None:
         self.administer("PATCH", f"{PROJECT}/settings", history="none")
         path = self.subscribe()["path"]

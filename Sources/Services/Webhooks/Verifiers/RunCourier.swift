@@ -50,8 +50,12 @@ struct RunCourier: Sendable {
         } else if let verdict {
             result.problem = try await apply(verdict, to: run.id, of: key, by: endpoint.id)
             if result.problem == nil { report.outcome = .decided }
+        } else if answer.isSuccess, answer.body == nil {
+            result.problem = "The response broke off, or is larger than 64 KiB."
         } else if answer.isSuccess {
-            result.problem = "The response needs a verdict (accept, reject or review). A reason has at most 500 bytes."
+            result.problem =
+                "The response needs a verdict (accept, reject or review) in uncompressed JSON. "
+                + "A reason has at most 500 bytes."
         } else if result.status == 429 {
             // Not after 502 or 504, which is how a serverless platform reports that one run crashed or took too long.
             report.restsUntil = DeliverySchedule.rest(answer, at: now).map { min($0, now.advanced(by: Self.restMax)) }
@@ -110,12 +114,17 @@ struct RunCourier: Sendable {
 
 extension Answer {
     /// Whether the verifier will post its verdict later.
-    var defersVerdict: Bool { isSuccess && (result.status == 202 || body == []) && verdict == nil }
+    var defersVerdict: Bool {
+        guard isSuccess, let body else { return false }
+        guard result.status == 202 else { return body.isEmpty }
+        if case .null = json?["verdict"] ?? .null { return true }
+        return false
+    }
+
+    private var json: JSONValue? { body?.withUnsafeBytes { try? JSONValue($0) } }
 
     var verdict: Verdict? {
-        guard isSuccess, let json = body?.withUnsafeBytes({ try? JSONValue($0) }),
-            let kind = json.string(at: "verdict").flatMap(Verdict.Kind.init)
-        else { return nil }
+        guard isSuccess, let json, let kind = json.string(at: "verdict").flatMap(Verdict.Kind.init) else { return nil }
         switch json["reason"] ?? .null {
         case .null, .string(""): return Verdict(kind)
         case .string(let reason) where reason.utf8.count <= Verdict.reasonByteCountMax:

@@ -135,6 +135,16 @@ class RunTickets(PlayerTest, BoardTest):
         self.assertEqual(self.node.on("starts", "POST /runs", {"user": "bob"}, key=player("ann"))["status"], 403)
         self.assertEqual(self.node.on("starts", "POST /runs", {})["code"], "missing_field")
 
+    def test_a_run_that_began_before_its_level_was_cleared_is_refused(self) -> None:
+        self.begin("layouts", dimensions=[{"name": "track", "of": "run"}])
+        self.do("PUT /levels/alps", {})
+        old, other = self.start(track="alps"), self.start(track="bay")
+        self.do("POST /clock", seconds=1)
+        self.do("POST /levels/alps/clear")
+        self.expect("level_cleared", old, dimensions={"track": "alps"})
+        self.expect(None, other, dimensions={"track": "bay"})
+        self.expect(None, self.start(track="alps"), dimensions={"track": "alps"})
+
     def test_an_event_keeps_its_seed_secret_until_it_starts(self) -> None:
         self.begin("event", windows=[{"name": "cup", "from": "2031-03-04T00:00:00Z", "until": "2031-03-05T00:00:00Z"}],
                    runs={"seed": "season"})

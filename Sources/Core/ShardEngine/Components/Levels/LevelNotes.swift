@@ -11,6 +11,9 @@ struct StoredLevel: Hashable, FieldCoded {
         /// Of its idempotency key.
         let request: IDHash?
 
+        /// Runs from before this time are refused. A test clock may have gone back since the clear.
+        func time(in whole: Leaderboard) -> Timestamp { min(at, whole.time(at: arrivedBy)) }
+
         static let layout = Layout(Self.init, .time(\.arrivedBy), .time(\.at), .optional(\.request))
     }
 

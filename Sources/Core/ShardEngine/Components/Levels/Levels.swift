@@ -49,8 +49,7 @@ package struct Levels {
                 }
             }
             guard let clear = level.clears.last else { continue }
-            // A test clock may have gone back since.
-            if operation.at < min(clear.at, whole.time(at: clear.arrivedBy)) { throw .objection(.levelCleared) }
+            if operation.at < clear.time(in: whole) { throw .objection(.levelCleared) }
             if time <= clear.arrivedBy || whole.members.notes[id.clearingNote] != nil { throw .objection(.busy) }
         }
     }

@@ -46,6 +46,7 @@ package struct RunTickets {
         // While the shard's time waits for a clock that went back, a ticket of that time would never age.
         var start = whole.time(at: record.clockTime)
         if let season { start = max(start, season.start) }
+        if let clear = lastClear(of: levels, in: whole) { start = max(start, clear) }
         var ticket = Ticket(id: RunID(value: random[0]), startedAt: start, expiresAt: end)
         guard let text = user.withUnsafeBytes({ ticket.sign(for: $0, on: levels, season: season?.name, in: whole) })
         else { throw .objection(shard.mayWrite(revision: 3) ? .busy : .olderNodes) }
@@ -76,6 +77,8 @@ package struct RunTickets {
         else { throw .objection(.runInvalid) }
         guard now < min(ticket.expiresAt, season?.closesAt ?? .never) else { throw .objection(.runExpired) }
         guard whole.members.notes[TicketNote.used(ticket)] == nil else { throw .objection(.runUsed) }
+        // The run was played on the level's former layout.
+        if let clear = lastClear(of: levels, in: whole), ticket.startedAt < clear { throw .objection(.levelCleared) }
 
         let ageSeconds = Double(max(0, now.milliseconds - ticket.startedAt.milliseconds)) / 1000 + Self.toleranceSeconds
         for column in 0..<operation.score.count {
@@ -120,6 +123,11 @@ package struct RunTickets {
             throw .objection(.levelRetired)
         }
         return levels
+    }
+
+    private func lastClear(of levels: [LeaderboardPart], in whole: Leaderboard) -> Timestamp? {
+        guard whole.hasManagedLevels else { return nil }
+        return levels.compactMap { whole.storedLevel($0.value, of: $0.dimension)?.clears.last?.time(in: whole) }.max()
     }
 
     /// Nil if seeds are fresh, or the window has no season at that time.

@@ -5,7 +5,7 @@ import { replay } from './glide.js'
 
 /** @type {(secret: string) => import('node:http').RequestListener} */
 export const verifier = secret => async (request, response) => {
-  if (!(Number(request.headers['content-length']) <= 65_536)) return response.writeHead(413).end()
+  if (!(Number(request.headers['content-length']) <= 1_500_000)) return response.writeHead(413).end()
   const body = await buffer(request).catch(() => null)
   if (!body || !isSigned(secret, request.headers, body)) return response.writeHead(401).end()
   const { type, data } = JSON.parse(body.toString())

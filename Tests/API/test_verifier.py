@@ -142,6 +142,17 @@ class Push(test_mail.MailTest):
         eventually(lambda: len(self.ask("GET", f"{path}/deliveries?state=failed")["items"]) == 4)
         failed = [json.dumps(each) for each in self.ask("GET", f"{path}/deliveries?state=failed")["items"]]
         self.assertEqual([sum(cause in each for each in failed) for cause in ("needs a verdict", "larger than 64 KiB")], [2, 2])
+        self.assertIn("keeps failing. The response", str(eventually(lambda: self.ask("GET", "/admin/v1/diagnostics")["items"][0]["faults"])))
+
+    def test_a_test_run_names_a_verified_leaderboard_and_needs_a_verdict(self) -> None:
+        self.ask("POST", "/v1/leaderboards", {"id": "daily", "windows": [{"name": "day", "every": "day"}]})
+        path = self.subscribe()["path"]
+        for response, state in (((200, "OK"), "failed"), (ACCEPT, "delivered")):
+            self.verifier.responses = {"test": response}
+            delivery = f"{path}/deliveries/{self.ask('POST', f'{path}/test', {})['event']}"
+            eventually(lambda: self.ask("GET", delivery)["state"] != "waiting")  # noqa: B023
+            self.assertEqual(self.ask("GET", delivery)["state"], state)
+        self.assertEqual({each["data"]["leaderboard"] for each in self.verifier.about("test")}, {"race"})
 
     def test_failing_runs_stay_pending_and_stop_no_others(self) -> None:
         self.administer("PATCH", f"{PROJECT}/settings", history="none")

@@ -151,8 +151,10 @@ extension OpenNode {
         hooks.history?.lag = { await node.historyLag() }
         hooks.history?.areScoresPaused = { [directory = control.directory] in directory.areScoresPaused(in: $0) }
         hooks.webhooks = history.map {
-            WebhookHooks($0.store, rules: webhookRules) { project, leaderboard in
-                try await service.seasonEnd(ofProject: project, leaderboard, at: SystemClock().now())
+            WebhookHooks($0.store, rules: webhookRules) { project, leaderboard, endpoint in
+                try await service.seasonEnd(ofProject: project, leaderboard, at: SystemClock().now()) {
+                    endpoint.includes(leaderboard: $0) && (!endpoint.isVerifier || $1.contest.runs != nil)
+                }
             }
         }
         if let history, let sampler {

@@ -6,16 +6,19 @@ extension LeaderboardService {
     /// The event that there would be if the season of a leaderboard that people look at first ended now.
     ///
     /// - Parameter id: nil for the project's first leaderboard that has seasons, or else for its first one
+    /// - Parameter fits: narrows that choice by ID and definition, unless no leaderboard would be left
     /// - Returns: nil if there is no such leaderboard
     package func seasonEnd(
-        ofProject project: String, _ id: String?, at now: Timestamp
+        ofProject project: String, _ id: String?, at now: Timestamp, fits: (String, LeaderboardDefinition) -> Bool
     ) async throws(ServiceError) -> EventDocument? {
         let chosen: LeaderboardDescription?
         if let id {
             let question = DescriptionQuestion(key: LeaderboardKey(project: project, id: id))
             chosen = try await run(question, ignoring: \.isUnknownLeaderboard)
         } else {
-            let known = try await list(project: project, after: nil, limit: 100)
+            let all = try await list(project: project, after: nil, limit: 100)
+            let fitting = all.filter { fits($0.key.id, $0.definition) }
+            let known = fitting.isEmpty ? all : fitting
             chosen = known.first { $0.definition.usualBoard.window != nil } ?? known.first
         }
         guard let key = chosen?.key, let board = chosen?.definition.usualBoard else { return nil }

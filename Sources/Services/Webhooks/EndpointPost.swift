@@ -167,10 +167,12 @@ final class EndpointPost: Sendable {
         let chat = ChatService(endpoint.format).map {
             Message.Chat(service: $0, delivery: delivery, topCount: endpoint.topCount)
         }
+        let isTestRun = delivery.type == WebhookEndpoint.runType
         var answer = try await messenger.send(
-            body, id: delivery.event, to: endpoint, of: key.project, chat: chat, at: clock.now())
-        // A test run. No later success would clear its failure, which would end in a pause.
-        if delivery.type == WebhookEndpoint.runType { answer.isFinal = true }
+            body, id: delivery.event, to: endpoint, of: key.project, chat: chat, expectsVerdict: isTestRun,
+            at: clock.now())
+        // No later success would clear its failure, which would end in a pause.
+        if isTestRun { answer.isFinal = true }
         return answer
     }
 

@@ -27,7 +27,11 @@ struct HTTPMessenger: Messenger {
         request.responseByteCountMax = Self.answerByteCountMax
         do {
             let response = try await client.send(request)
-            return answer(response, milliseconds: milliseconds())
+            var answer = self.answer(response, milliseconds: milliseconds())
+            if message.expectsVerdict, answer.isSuccess, answer.verdict == nil, !answer.defersVerdict {
+                answer.result.problem = Self.missingVerdict(because: response.failure)
+            }
+            return answer
         } catch {
             if Task.isCancelled { throw CancellationError() }
             return Answer(result: .init(status: nil, milliseconds: milliseconds(), problem: reason(error, address)))
@@ -47,6 +51,17 @@ struct HTTPMessenger: Messenger {
             answer.limitResetsAt = clock.now().advanced(by: .milliseconds(Int(seconds * 1000) + 1))
         }
         return answer
+    }
+
+    private static func missingVerdict(because failure: OutgoingError?) -> String {
+        switch failure {
+        case nil:
+            "The response needs a verdict (accept, reject or review) in uncompressed JSON. "
+                + "A reason has at most 500 bytes."
+        case .responseTooLong?: "The response is larger than 64 KiB."
+        case .timeout?: "The response didn't end within 20 seconds."
+        default: "The response broke off."
+        }
     }
 
     /// In words for the owner of the endpoint.

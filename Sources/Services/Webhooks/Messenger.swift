@@ -14,7 +14,7 @@ extension Messenger {
     /// Signs a body with the endpoint's secrets, and sends it.
     func send(
         _ body: [UInt8], id: String, to endpoint: WebhookEndpoint, of project: String, chat: Message.Chat? = nil,
-        at time: Timestamp
+        expectsVerdict: Bool = false, at time: Timestamp
     ) async throws(CancellationError) -> Answer {
         // The receiver compares the timestamp with its own clock.
         let now = time.advanced(by: WallClock.lead)
@@ -28,7 +28,7 @@ extension Messenger {
                     ("content-type", "application/json"), ("user-agent", "Laurel"), ("webhook-id", id),
                     ("webhook-timestamp", String(now.milliseconds / 1000)),
                     ("webhook-signature", signatures.joined(separator: " ")),
-                ], body: body, chat: chat, project: project))
+                ], body: body, chat: chat, project: project, expectsVerdict: expectsVerdict))
     }
 }
 
@@ -45,4 +45,6 @@ struct Message: Sendable {
     /// Set if the endpoint is a chat channel.
     var chat: Chat?
     var project: String?
+    /// Whether a 2xx isn't enough, because the message is a run.
+    var expectsVerdict = false
 }

@@ -22,7 +22,7 @@ package final class WebhookHealth: Sendable {
         /// Consecutive failures, including this attempt.
         let failureCount: Int
 
-        var reason: String { result.status.map { "It returned \($0)." } ?? result.problem ?? "It didn't respond." }
+        var reason: String { result.problem ?? result.status.map { "It returned \($0)." } ?? "It didn't respond." }
     }
 
     static let targetCountMax = 10_000

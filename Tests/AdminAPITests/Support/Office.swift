@@ -65,7 +65,7 @@ struct Office: Sendable {
         hooks.history = HistoryHooks(history) {
             FeedStatus(waitingBytes: 7, heldBytesMax: 100, problem: "the disk is gone")
         }
-        hooks.webhooks = WebhookHooks(history, rules: TargetRules()) { _, leaderboard in
+        hooks.webhooks = WebhookHooks(history, rules: TargetRules()) { _, leaderboard, _ in
             guard leaderboard != "none" else { return nil }
             return EventDocument(
                 id: "evt_x", type: .seasonClosed, at: Office.start, leaderboard: leaderboard ?? "quiz", user: nil,

@@ -16,7 +16,8 @@ extension Webhooks {
             abstract: "Send the event that there would be if a season ended now, marked as a test.",
             discussion: "A verifier gets a made-up run instead, and all pending runs again.")
         @OptionGroup var place: EndpointPlace
-        @Option(help: "The id of the leaderboard. Default: the first one with seasons.") var leaderboard: String?
+        @Option(help: "The id of the leaderboard. Default: one that the endpoint subscribes to.") var leaderboard:
+            String?
         @OptionGroup var options: AdminOptions
 
         func run() async throws {

@@ -53,7 +53,7 @@ extension Administration {
     ) async throws -> Delivery {
         let (_, endpoint, key) = try await existingEndpoint(id, of: project, .configure, call)
         if hooks.isCopy { throw AdminProblem(.notPossible, "This installation is a copy, so it sends no webhooks.") }
-        guard let event = try await webhooks().preview(project.text, leaderboard) else {
+        guard let event = try await webhooks().preview(project.text, leaderboard, endpoint) else {
             throw AdminProblem(
                 .notPossible,
                 leaderboard.map { "There is no leaderboard \($0)." } ?? "There is no leaderboard yet to try it with.")

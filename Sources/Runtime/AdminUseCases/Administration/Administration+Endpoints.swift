@@ -9,18 +9,17 @@ package import UseCases
 /// What the admin API asks about webhooks.
 package struct WebhookHooks: Sendable {
     package typealias Store = DeliveryStore & EventHistory
+    package typealias Preview =
+        @Sendable (_ project: String, _ leaderboard: String?, WebhookEndpoint) async throws -> EventDocument?
 
     let store: any Store
     /// Where messages may be sent.
     let rules: TargetRules
-    /// The event that there would be if a season of the leaderboard ended now. Without a leaderboard it chooses one, and
-    /// returns nil if there is none.
-    let preview: @Sendable (_ project: String, _ leaderboard: String?) async throws -> EventDocument?
+    /// The event that there would be if a season of the leaderboard ended now. Without a leaderboard it chooses one for
+    /// the endpoint, and returns nil if there is none.
+    let preview: Preview
 
-    package init(
-        _ store: any Store, rules: TargetRules,
-        preview: @escaping @Sendable (_ project: String, _ leaderboard: String?) async throws -> EventDocument?
-    ) {
+    package init(_ store: any Store, rules: TargetRules, preview: @escaping Preview) {
         self.store = store
         self.rules = rules
         self.preview = preview

@@ -85,7 +85,7 @@ struct Answer: Hashable, Sendable {
         Answer(result: .init(status: nil, milliseconds: 0, problem: problem), isFinal: isFinal)
     }
 
-    var isSuccess: Bool { result.status.map { 200..<300 ~= $0 } ?? false }
+    var isSuccess: Bool { result.problem == nil && result.status.map { 200..<300 ~= $0 } ?? false }
     /// The endpoint doesn't want to be asked again, ever.
     var isGone: Bool { result.status == 410 || isRevoked }
 }

@@ -42,7 +42,8 @@ struct RunCourier: Sendable {
         // A run's own ID is unique only within its leaderboard.
         let id = "evt_\(run.id)_\(String(ShardMap.hash(of: key) ^ UInt64(bitPattern: run.at.milliseconds), radix: 16))"
         guard let body = try await body(of: run, on: key, id: id) else { return Report(outcome: .gone) }
-        let answer = try await messenger.send(body, id: id, to: endpoint, of: key.project, at: clock.now())
+        let answer = try await messenger.send(
+            body, id: id, to: endpoint, of: key.project, expectsVerdict: true, at: clock.now())
         var (report, result, now) = (Report(outcome: .failed), answer.result, clock.now())
         let verdict = answer.verdict
         if answer.defersVerdict {
@@ -50,12 +51,6 @@ struct RunCourier: Sendable {
         } else if let verdict {
             result.problem = try await apply(verdict, to: run.id, of: key, by: endpoint.id)
             if result.problem == nil { report.outcome = .decided }
-        } else if answer.isSuccess, answer.body == nil {
-            result.problem = "The response broke off, or is larger than 64 KiB."
-        } else if answer.isSuccess {
-            result.problem =
-                "The response needs a verdict (accept, reject or review) in uncompressed JSON. "
-                + "A reason has at most 500 bytes."
         } else if result.status == 429 {
             // Not after 502 or 504, which is how a serverless platform reports that one run crashed or took too long.
             report.restsUntil = DeliverySchedule.rest(answer, at: now).map { min($0, now.advanced(by: Self.restMax)) }

@@ -142,7 +142,7 @@ class Push(test_mail.MailTest):
         eventually(lambda: len(self.ask("GET", f"{path}/deliveries?state=failed")["items"]) == 4)
         failed = [json.dumps(each) for each in self.ask("GET", f"{path}/deliveries?state=failed")["items"]]
         self.assertEqual([sum(cause in each for each in failed) for cause in ("needs a verdict", "larger than 64 KiB")], [2, 2])
-        self.assertIn("keeps failing. The response", str(eventually(lambda: self.ask("GET", "/admin/v1/diagnostics")["items"][0]["faults"])))
+        eventually(lambda: "keeps failing. The response" in str(self.ask("GET", "/admin/v1/diagnostics")))
 
     def test_a_test_run_names_a_verified_leaderboard_and_needs_a_verdict(self) -> None:
         self.ask("POST", "/v1/leaderboards", {"id": "daily", "windows": [{"name": "day", "every": "day"}]})

@@ -22,7 +22,7 @@ extension ShardActor {
         for _ in 0..<Self.attemptCountMax {
             if let answer = try await applyIfThereIsRoom(change) { return answer }
             // A step that only read leaves no record to wait for.
-            if commits.hasRecord { try await awaitNextRecord() } else { try await laterTurn(of: change.key.project) }
+            if commits.hasRecord { try await awaitNextRecord() } else { await giveWay(for: change.key.project) }
         }
         throw .overloaded(retryAfter: 1)
     }

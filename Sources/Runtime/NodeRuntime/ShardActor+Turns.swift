@@ -28,11 +28,6 @@ extension ShardActor {
     /// Waits for the turn of a project.
     func turn(of project: String, cost: Int = 1) async throws(ServiceError) {
         if turns.admits(project, cost: cost) { return }
-        try await laterTurn(of: project, cost: cost)
-    }
-
-    /// Lets the event loop take what has arrived, even if the project could go on.
-    func laterTurn(of project: String, cost: Int = 1) async throws(ServiceError) {
         guard let ticket = turns.enter(project, cost: cost) else { throw .overloaded(retryAfter: 1) }
         await withCheckedContinuation { put(.task($0), as: ticket) }
     }

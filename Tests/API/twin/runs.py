@@ -104,8 +104,6 @@ class RunBoard(Board):
         self.check_bounds(body, now)
         if ticket := self.tickets.get(body.get("run", "")):
             body = body | {"at": ticket.date(body, self.windows["day"], now).isoformat()}
-            if ticket.started_at < self.levels.cleared_at.get(ticket.car or "", ticket.started_at):
-                raise RefusedError("level_cleared")
         elif "run" in body or (by_player and self.definition["runs"]["required"]):
             raise RefusedError("run_invalid" if "run" in body else "run_required")
         if self.verification and (ticket or by_player):

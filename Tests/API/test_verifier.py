@@ -136,12 +136,12 @@ class Push(test_mail.MailTest):
     def test_a_response_that_holds_no_usable_verdict_fails_with_its_cause(self) -> None:
         path, large = self.subscribe()["path"], json.dumps({"verdict": "accept", "log": "x" * 70_000})
         self.verifier.responses = {"a": (202, '{"verdict":"acept"}'), "b": (202, json.dumps({"verdict": "reject", "reason": "x" * 501})),
-                                   "c": (200, large), "d": (202, large)}
+                                   "c": (200, large), "d": (202, large), "e": (202, " {'verdict': 'accept'}")}
         for user in self.verifier.responses:
             self.play(user)
-        eventually(lambda: len(self.ask("GET", f"{path}/deliveries?state=failed")["items"]) == 4)
+        eventually(lambda: len(self.ask("GET", f"{path}/deliveries?state=failed")["items"]) == 5)
         failed = [json.dumps(each) for each in self.ask("GET", f"{path}/deliveries?state=failed")["items"]]
-        self.assertEqual([sum(cause in each for each in failed) for cause in ("needs a verdict", "larger than 64 KiB")], [2, 2])
+        self.assertEqual([sum(cause in each for each in failed) for cause in ("needs a verdict", "larger than 64 KiB")], [3, 2])
         eventually(lambda: "keeps failing. The response" in str(self.ask("GET", "/admin/v1/diagnostics")))
 
     def test_a_test_run_names_a_verified_leaderboard_and_needs_a_verdict(self) -> None:

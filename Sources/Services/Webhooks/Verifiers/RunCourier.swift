@@ -112,7 +112,9 @@ extension Answer {
     var defersVerdict: Bool {
         guard isSuccess, let body else { return false }
         guard result.status == 202 else { return body.isEmpty }
-        if case .null = json?["verdict"] ?? .null { return true }
+        // Text such as "Accepted" defers, but a broken object was probably meant as a verdict.
+        guard let json else { return body.first { 0x21..<0x7F ~= $0 } != UInt8(ascii: "{") }
+        if case .null = json["verdict"] ?? .null { return true }
         return false
     }
 

@@ -168,7 +168,7 @@ final class Standings {
         if scope != .leaderboard, leaderboard.members.notes[key] != nil { return true }
         guard leaderboard.hasUndecidedEntries, let slot = slot(of: user), let tree = ranking.forest.tree(of: slot)
         else { return false }
-        // A cohort is small enough to visit each time.
+        // A cohort is visited in one step. Tournaments verify every score, so they rarely get this far.
         let isCached = cohortDimension == nil
         let version = RunCheck.Version(places: self.version, definition: leaderboard.form.definition.version)
         var offset = isCached ? check.verifiedPlaceCount(of: key, at: version) : 0

@@ -4,7 +4,9 @@
 #include <atomic>
 #include <bitset>
 #include <cstdint>
+#include <functional>
 #include <initializer_list>
+#include <iterator>
 #include <limits>
 #include <memory>
 #include <optional>
@@ -29,4 +31,17 @@
 #include <CNIOBoringSSL_obj.h>
 #include <CNIOBoringSSL_rand.h>
 #include <CNIOBoringSSL_span.h>
+#include <CNIOBoringSSL_ssl.h>
 #include <CNIOBoringSSL_x509.h>
+
+// Private headers may move or clash in another version of BoringSSL, which then just builds more slowly.
+#if BORINGSSL_API_VERSION == 43
+#include <../crypto/asn1/internal.h>
+#include <../crypto/bytestring/internal.h>
+#include <../crypto/evp/internal.h>
+#include <../crypto/fipsmodule/bcm_interface.h>
+#include <../crypto/internal.h>
+#include <../crypto/mem_internal.h>
+#include <../crypto/x509/internal.h>
+#include <../ssl/internal.h>
+#endif

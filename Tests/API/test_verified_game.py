@@ -1,5 +1,6 @@
 """Two players play the game of `make demo` in Chromium, with its verifier. GLIDE_ROUNDS=20 repeats the timed honest run."""
 
+import base64
 import json
 import os
 import statistics
@@ -150,6 +151,9 @@ class VerifiedGame(unittest.TestCase):
         path = f"glide/endpoints/{other['id']}"
         event = self.administer(f"{path}/test", "POST")["event"]
         self.assertEqual(eventually(lambda: self.administer(f"{path}/deliveries/{event}")["last"])["status"], 401)
+        # The largest attachment gets past the limit on size, which is checked first.
+        with self.assertRaisesRegex(urllib.error.HTTPError, "401"):
+            fetch(endpoint["url"], method="POST", body={"attachment": base64.b64encode(bytes(1 << 20)).decode(), "metadata": "x" * 1024})
 
     def test_the_address_policy_stays_closed_if_others_could_add_endpoints(self) -> None:
         self.start("admin=127.0.0.1:0")

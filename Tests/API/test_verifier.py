@@ -26,6 +26,8 @@ class Verifier(http.server.ThreadingHTTPServer):
         self.requests: list[Document] = []
         # By player. None never responds.
         self.responses: dict[str, tuple[int, str] | None] = {}
+        # How many bytes a response announces and never sends.
+        self.shortfall = 0
         self.called, self.closing = threading.Event(), threading.Event()
 
     def about(self, user: str) -> list[Document]:
@@ -42,7 +44,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
             response = self.server.responses.get(message["data"].get("user"), ACCEPT)
             self.server.requests.append(message | {"path": self.path, "headers": self.headers, "body": body})
             if response:
-                self.wfile.write(f"HTTP/1.0 {response[0]} Done\r\nContent-Length: {len(response[1])}\r\n\r\n{response[1]}".encode())
+                length = len(response[1]) + self.server.shortfall
+                self.wfile.write(f"HTTP/1.0 {response[0]} Done\r\nContent-Length: {length}\r\n\r\n{response[1]}".encode())
             else:
                 self.server.closing.wait(PATIENCE)
 
@@ -143,6 +146,22 @@ class Push(test_mail.MailTest):
         failed = [json.dumps(each) for each in self.ask("GET", f"{path}/deliveries?state=failed")["items"]]
         self.assertEqual([sum(cause in each for each in failed) for cause in ("needs a verdict", "larger than 64 KiB")], [3, 2])
         eventually(lambda: "keeps failing. The response" in str(self.ask("GET", "/admin/v1/diagnostics")))
+
+    def test_a_verdict_in_a_response_that_breaks_off_does_not_count(self) -> None:
+        path, self.verifier.shortfall = self.subscribe()["path"], 1
+        self.play("ann")
+        self.assertIn("The response broke off.", str(eventually(lambda: self.ask("GET", f"{path}/deliveries?state=failed")["items"])))
+        self.assertEqual(self.ranked(), [])
+
+    def test_a_test_message_names_one_of_the_endpoints_leaderboards(self) -> None:
+        for name in ("alps", "beach"):
+            self.ask("POST", "/v1/leaderboards", {"id": name, "windows": [{"name": "day", "every": "day"}]})
+        for name in ("alps", "beach"):
+            endpoint = self.administer("POST", f"{PROJECT}/endpoints", url=f"{self.origin}/{name}", leaderboards=[name])
+            self.ask("POST", f"/admin/v1{PROJECT}/endpoints/{endpoint['id']}/test", {})
+        eventually(lambda: len({each["path"] for each in self.verifier.requests}) == 2)
+        named = {(each["path"], each["data"]["leaderboard"]) for each in self.verifier.requests}
+        self.assertEqual(named, {("/alps", "alps"), ("/beach", "beach")})
 
     def test_a_test_run_names_a_verified_leaderboard_and_needs_a_verdict(self) -> None:
         self.ask("POST", "/v1/leaderboards", {"id": "daily", "windows": [{"name": "day", "every": "day"}]})

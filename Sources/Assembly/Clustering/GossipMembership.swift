@@ -137,8 +137,8 @@ package final class GossipMembership: ClusterMembership, PeerDirectory, Service 
         }
         let profiles = known.profiles.filter { standings[$0.id] == .alive }
         if !members.contains(where: { $0.id == me }) { members += self.members().filter { $0.id == me } }
-        members.sort { $0.id < $1.id }
-        present.sort()
+        members = members.sorted { $0.id < $1.id }
+        present = present.sorted()
         state.withLock { [standings, notes, addresses, members, present, leases] in
             $0.addresses = addresses
             $0.members = members

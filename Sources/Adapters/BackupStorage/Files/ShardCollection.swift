@@ -49,7 +49,7 @@ final class ShardCollection {
     private func add(_ manifest: ShardManifest, _ seal: FileSeal) {
         backup.checkpoints.removeAll { $0.number == manifest.number }
         backup.checkpoints.append(ShardBackup.Checkpoint(manifest, seal))
-        backup.checkpoints.sort { $0.number < $1.number }
+        backup.checkpoints = backup.checkpoints.sorted { $0.number < $1.number }
     }
 
     // MARK: Checkpoints

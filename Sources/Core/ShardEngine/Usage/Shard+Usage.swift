@@ -38,7 +38,7 @@ extension Shard {
     func dropKeyAccounts(of project: String, beyond keptCount: Int, into record: inout RecordBuilder) {
         var accounts = usage.keyAccounts(of: project)
         guard accounts.count > keptCount, mayWrite(revision: 3) else { return }
-        accounts.sort { ($0.reportedAt, $0.project) < ($1.reportedAt, $1.project) }
+        accounts = accounts.sorted { ($0.reportedAt, $0.project) < ($1.reportedAt, $1.project) }
         for account in accounts.dropLast(keptCount).prefix(64) where record.hasSpareRoom {
             begin(.dropKeyAccount, in: &record)
             record.writer.writeRun(account.project)

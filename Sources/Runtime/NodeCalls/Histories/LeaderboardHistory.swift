@@ -49,7 +49,7 @@ package struct LeaderboardHistory: Sendable {
         for index in regions.indices {
             found += try await events(in: index, of: user, at: nil, before: nil, limit: limit)
         }
-        if regions.count > 1 { found.sort { ($0.event.at, $0.place) > ($1.event.at, $1.place) } }
+        if regions.count > 1 { found = found.sorted { ($0.event.at, $0.place) > ($1.event.at, $1.place) } }
         return Array(found.prefix(limit))
     }
 

@@ -22,7 +22,7 @@ package struct PlayerScores: Sendable {
         let absences = try await service.absences(of: board.key)
         let latest = try await self.rows(before: nil, limit: Self.sortedCountMax)
         var rows = latest.filter { $0.event.type.isScore && !absences.include($0.event.at) }
-        rows.sort { ($0.event.at, $0.place) > ($1.event.at, $1.place) }
+            .sorted { ($0.event.at, $0.place) > ($1.event.at, $1.place) }
         var end = latest.last?.place
         if let index = rows.firstIndex(where: { $0.place == place }) {
             rows.removeFirst(index + 1)

@@ -111,7 +111,7 @@ extension Crossing {
             }
         }
         let (operation, counts) = (piece.name.setOperation, scratch.sourceCounts)
-        if operation == .intersection { keys.sort { counts[$0]! < counts[$1]! } }
+        if operation == .intersection { keys = keys.sorted { counts[$0]! < counts[$1]! } }
         var (leading, isExact) = ([[[UInt8]]](), true)
         let isWhole = piece.destinationCount == 1 && courier.carriesHidingCauses
         for key in keys where counts[key]! > 0 {

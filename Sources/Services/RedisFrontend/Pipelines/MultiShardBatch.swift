@@ -106,7 +106,7 @@ final class MultiShardBatch: Deliverable, @unchecked Sendable {
         pendingCount -= 1
         guard pendingCount == 0, let part else { return }
         // The last one first, so that the others stay where they are.
-        if !lostReplies.isEmpty { lostReplies.sort { $0.bytes.lowerBound < $1.bytes.lowerBound } }
+        if lostReplies.count > 1 { lostReplies = lostReplies.sorted { $0.bytes.lowerBound < $1.bytes.lowerBound } }
         while let lost = lostReplies.popLast() { part.replaceReply(at: lost.bytes, with: CommandError(lost.error)) }
         part.end()
     }

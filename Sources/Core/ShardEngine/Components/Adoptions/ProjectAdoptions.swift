@@ -22,8 +22,8 @@ struct ProjectAdoptions {
     mutating func apply(_ operation: AdoptionOperation) {
         switch operation {
         case .adopt(_, let adoption):
-            patterns = patterns.filter { $0.pattern != adoption.pattern } + [adoption]
-            patterns.sort { $0.pattern.utf8.lexicographicallyPrecedes($1.pattern.utf8) }
+            let all = patterns.filter { $0.pattern != adoption.pattern } + [adoption]
+            patterns = all.sorted { $0.pattern.utf8.lexicographicallyPrecedes($1.pattern.utf8) }
         case .release(_, let pattern): patterns.removeAll { $0.pattern == pattern }
         case .moderate(let key, let new): update(new.user, in: key) { $0 = new }
         case .forget(let key): updateAll(in: key) { $0 = PlayerCase(user: $0.user) }

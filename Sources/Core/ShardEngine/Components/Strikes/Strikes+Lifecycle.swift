@@ -38,7 +38,7 @@ extension Reconciliation {
             return
         }
         var results: [StrikeResult] = notes.values(withPrefix: Note.strikeResults).map { Note.value(validated: $0) }
-        results.sort { ($0.subject.struckAt ?? .never) < ($1.subject.struckAt ?? .never) }
+        results = results.sorted { ($0.subject.struckAt ?? .never) < ($1.subject.struckAt ?? .never) }
         for result in results where !whole.isStruck(result.subject.score.id) {
             var struck = result.subject
             let isRolledBack = struck.score.receivedAt > shard.time

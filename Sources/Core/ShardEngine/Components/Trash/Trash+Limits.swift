@@ -22,8 +22,8 @@ extension Trash {
     /// The smallest go first and the largest never does, so that a program that creates and deletes in a loop doesn't
     /// displace an accident. The limits of bytes and parts apply to the others.
     func displaced(by whole: Leaderboard, inPlaceOf leaving: DeletedLeaderboard? = nil) -> [DeletedLeaderboard] {
-        var kept = shard.numbers.trash.all(of: whole.key.project).filter { $0 != leaving }.map(item)
-        kept.sort {
+        let items = shard.numbers.trash.all(of: whole.key.project).filter { $0 != leaving }.map(item)
+        var kept = items.sorted {
             ($0.byteCount, $0.deleted.deletedAt, $0.deleted.key) < ($1.byteCount, $1.deleted.deletedAt, $1.deleted.key)
         }
         let copies: [DeletedLeaderboard] = kept.map(\.deleted).filter { $0.key == whole.key }

@@ -1,3 +1,6 @@
+import ControlDatabase
+import ControlPlane
+import Leaderboards
 import Testing
 
 @testable import SQLDatabases
@@ -38,5 +41,37 @@ struct SwitchedDatabaseTests {
             }
         }
         #expect(try await wrong.schema().isEmpty)
+    }
+
+    // Two admissions overlap, and the one that has examined the wrong database ends last.
+
+    @Test(arguments: Engine.allCases)
+    func `A late refusal of a history ends with the next transaction`(_ engine: Engine) async throws {
+        let identity = HistoryGuard(installation: 7, lost: nil) { false }
+        try await engine.place().with { own in
+            let guarded = GuardedDatabase(own, by: identity)
+            try await guarded.admit()
+            try await engine.place().with { try? await identity.admit($0) }
+            try #require(identity.refusal == .empty)
+            try await guarded.read { _ in }
+            #expect(identity.refusal == nil)
+        }
+    }
+
+    @Test(arguments: Engine.allCases)
+    func `A late refusal of a control database ends with the next transaction`(_ engine: Engine) async throws {
+        let identity = ControlGuard(installation: nil, revision: 0)
+        try await engine.place().with { own in
+            let store = SQLControlStore.guarded(own, by: identity)
+            let tenant = Tenant(
+                id: TenantID(unchecked: "default"), name: "Default", plan: PlanID(unchecked: "free"),
+                createdAt: .example)
+            _ = try await store.commit([plan("free"), .insert(.tenant(tenant))], .example, at: .example)
+            identity.installation = try await store.installation()
+            try await engine.place().with { try? await identity.admit($0) }
+            try #require(identity.refusal == .empty)
+            _ = try await store.installation()
+            #expect(identity.refusal == nil)
+        }
     }
 }

@@ -2,6 +2,8 @@
 package protocol DatabaseGuard: Sendable {
     /// False until `admit` has succeeded, and after `recognizes` has failed.
     var isAdmitted: Bool { get nonmutating set }
+    /// From the `admit` that ended last. Calls may overlap, so it can concern a database that no longer answers.
+    var refusal: DatabaseRefusal? { get }
 
     /// Examines the database, and migrates it. Throws, without writing anything, if it is the wrong one.
     func admit(_ database: any SQLDatabase) async throws(SQLError)
@@ -48,7 +50,7 @@ package struct GuardedDatabase: SQLDatabase {
     }
 
     private func admitted<Value>(_ transaction: () async throws(SQLError) -> Value) async throws(SQLError) -> Value {
-        if identity.isAdmitted {
+        if identity.isAdmitted, identity.refusal == nil {
             do throws(SQLError) { return try await transaction() } catch { if error != Self.replaced { throw error } }
         }
         try await admit()
@@ -83,6 +85,7 @@ private struct Requirement: DatabaseGuard {
         get { true }
         nonmutating set {}
     }
+    var refusal: DatabaseRefusal? { nil }
 
     func admit(_ database: any SQLDatabase) async throws(SQLError) { throw GuardedDatabase.replaced }
     func recognizes(_ connection: any SQLConnection) throws(SQLError) -> Bool { try check(connection) }

@@ -3,6 +3,9 @@ import Glibc
 import NIOPosix
 
 /// A thread of its own for a task that blocks or computes, which would otherwise occupy one that serves requests.
+///
+/// The task may call only synchronous methods of a shard. Swift 6.3 would suspend it at every `await` there, even
+/// between a check and the continuation that depends on it (swiftlang/swift#85668). A new `Task` is free of this.
 package final class DedicatedThread: TaskExecutor {
     private let pool = NIOThreadPool(numberOfThreads: 1)
 

@@ -159,6 +159,7 @@ actor ShardActor {
     /// durable.
     /// - Parameter patience: how long to wait at most; nil for as long as it takes
     func durable(_ record: UInt64, _ patience: Duration? = nil) async throws(ServiceError) -> LogPosition {
+        assert(withUnsafeCurrentTask { $0?.unownedTaskExecutor == nil }, "see DedicatedThread")
         if role != .owner { throw moved }
         if mayAnswer(after: record) { return tail.position ?? .start }
         if let error = state.failure { throw error }

@@ -133,7 +133,8 @@ struct SharedFeedTests {
             try await place.pass { !reader.history.all.isEmpty }
             reader.interruption.withLock {
                 $0 = {
-                    try await member.node.add("ann", to: keys[1])
+                    // Not on the feed's `DedicatedThread`.
+                    _ = try await Task { try await member.node.add("ann", to: keys[1]) }.value
                     // The node does the same, but maybe a moment later.
                     let entries = try await place.entries().filter { $0.record.shard == id }
                     member.node.feed?.inbox.put(entries, of: id)

@@ -441,10 +441,8 @@ func shim(_ name: String, links: String...) -> Target {
     func lastPart(of path: String) -> String { String(path.split(separator: "/").last ?? "") }
     let name = lastPart(of: path)
     let dependencies = imports.map { module -> Target.Dependency in
-        guard let library = libraries.first(where: { $0.products.contains(module) }) else {
-            return .target(name: module)
-        }
-        return .product(name: module, package: lastPart(of: library.repository))
+        let library = libraries.first { $0.products.contains(module) }
+        return library.map { .product(name: module, package: lastPart(of: $0.repository)) } ?? .target(name: module)
     }
     if name.hasPrefix("laurel") { return .executableTarget(name: name, dependencies: dependencies, path: path) }
     if name.hasSuffix("Tests") { return .testTarget(name: name, dependencies: dependencies, path: path) }

@@ -31,6 +31,16 @@ struct RunQueueTests {
         #expect(rounds == expected)
     }
 
+    @Test("A newcomer waits for one run of each player, however many they have queued")
+    mutating func turns() {
+        let crowd: [UInt8] = (1...16).flatMap { repeatElement($0, count: 8) }
+        list(players: crowd + [17])
+        let first = send(at: 0, .deferred)
+        list(players: crowd + [17])
+        let rounds = [first, send(at: 5, .deferred), send(at: 10, .deferred)]
+        #expect(rounds.map(\.first) == [0, 64, 128])
+    }
+
     @Test("A player who is busy on other leaderboards holds nobody up, and isn't forgotten")
     mutating func admission() {
         list(players: [1, 2])

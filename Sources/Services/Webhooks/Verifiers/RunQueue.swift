@@ -3,7 +3,8 @@ import ShardModel
 /// Decides which of a leaderboard's pending runs goes to the verifier next.
 ///
 /// Any player can submit a run that makes the verifier crash or hang. So runs don't wait for one another, new runs go
-/// before retries, and a player has one request at a time. After a failure, all of that player's runs count as retries.
+/// before retries, and players take turns, with one request at a time. After a failure, all of that player's runs count
+/// as retries.
 struct RunQueue {
     struct Entry {
         let id: RunID
@@ -46,10 +47,11 @@ struct RunQueue {
 
     var isSending: Bool { !busy.isEmpty }
 
-    /// Takes the shard's list, and keeps what it knows of those runs.
+    /// Takes the shard's list, and keeps what it knows of those runs, including their order.
     mutating func replace(with pending: [Entry]) {
-        let known = Dictionary(entries.map { ($0.id, $0) }) { $1 }
-        (entries, searchAt) = (pending.map { known[$0.id] ?? $0 }, .zero)
+        let (known, listed) = (Set(entries.map(\.id)), Set(pending.map(\.id)))
+        entries = entries.filter { listed.contains($0.id) } + pending.filter { !known.contains($0.id) }
+        searchAt = .zero
         if !failing.isEmpty { failing.formIntersection(pending.map(\.user)) }
     }
 
@@ -105,6 +107,10 @@ struct RunQueue {
             failing.remove(sent.user)
         } else if outcome == .failed {
             failing.insert(sent.user)
+        }
+        if case let own = entries.filter({ $0.user == sent.user }), own.count > 1 {
+            entries.removeAll { $0.user == sent.user }
+            entries += own
         }
         guard let index = entries.firstIndex(where: { $0.id == sent.id }) else { return }
         entries[index].attemptCount += 1

@@ -223,6 +223,28 @@ class Push(test_mail.MailTest):
         laurel("restore-part", "backup", "--project", "default", "--leaderboard", "race", "--replace")
         self.expect(run, "accepted")
 
+    def test_an_older_control_database_holds_runs_until_the_loss_is_accepted(self) -> None:
+        path = self.subscribe("/deleted")["path"]
+        self.running.close()
+        saved = {file: file.read_bytes() for file in self.node.data.glob("control.sqlite*")}
+        self.boot()
+        self.ask("DELETE", path)
+        run = self.play("ann")
+        self.node.stop()
+        for file in self.node.data.glob("control.sqlite*"):
+            file.unlink()
+        for file, contents in saved.items():
+            file.write_bytes(contents)
+        # The second start finds the loss in the database.
+        for _ in range(2):
+            self.boot()
+            self.assertFalse(self.verifier.called.wait(1.5))
+        self.ask("DELETE", path)
+        self.subscribe()
+        self.assertEqual(self.ask("POST", "/admin/v1/databases/accept-loss")["accepted"], ["older_control"])
+        self.expect(run, "accepted")
+        self.assertEqual([each["path"] for each in self.verifier.about("ann")], ["/verify"])
+
     def test_a_copy_and_a_node_without_a_history_call_nobody_but_take_verdicts(self) -> None:
         def pull(user: str) -> None:
             run = self.play(user)

@@ -156,7 +156,11 @@ extension OpenNode {
         let (node, directory, actions, warnings) = (node, control.directory, actions, warnings)
         return RunSender(
             sender, service: service, logger: context.logger,
-            backlogs: { await node.ownRunBacklogs().filter { directory.openProject($0.leaderboard.project) != nil } },
+            backlogs: { [watch = control.watch] in
+                // An older database may name a verifier that was deleted because it can't be trusted.
+                if watch.hasLostChanges { return [] }
+                return await node.ownRunBacklogs().filter { directory.openProject($0.leaderboard.project) != nil }
+            },
             decide: { run, verdict, key, endpoint in
                 guard let project = directory.openProject(key.project),
                     project.settings.endpoints.verifier(of: key.id)?.id == endpoint

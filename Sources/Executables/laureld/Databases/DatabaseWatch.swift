@@ -66,11 +66,16 @@ final class DatabaseWatch: Sendable {
         return faults + DatabaseLoss.allCases.compactMap { loss in state.losses[loss].map { Fault(loss, at: $0) } }
     }
 
+    /// Whether the control database is known to have gone back, and the operator hasn't accepted that.
+    var hasLostChanges: Bool {
+        noteControlLoss()
+        return state.withLock { $0.losses[.olderControl] != nil }
+    }
+
     /// False while the control database may lack an undeletion or a plan's upgrade, which makes deleting unsafe.
     func allowsDeleting() async -> Bool {
         try? await directory.refresh()
-        noteControlLoss()
-        return state.withLock { $0.stored != nil && $0.losses[.olderControl] == nil }
+        return state.withLock { $0.stored != nil } && !hasLostChanges
     }
 
     /// Others report outages.

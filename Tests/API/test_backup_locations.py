@@ -100,6 +100,23 @@ class Writers(Location):
         self.servers.stop(signal.SIGTERM)
         self.restore()
 
+    def test_a_node_that_returns_after_its_successor_has_stopped_names_the_successors_timeline(self) -> None:
+        self.start()
+        self.await_idle()
+        self.servers.stop(signal.SIGKILL)
+        successor = self.start_other(f"restore-from={self.archive}")
+        eventually(lambda: self.files("bases/000002-*"))
+        successor.stop()
+        self.servers.start()
+        eventually(lambda: self.files("bases/000003-*"))
+        self.assertIn("timeline 2 has writes", self.refusal())
+        self.await_problem("timeline 2 has writes")
+        self.files("probes/disputed-3")[0].unlink()
+        self.servers.restart()
+        self.await_ok()
+        self.servers.stop(signal.SIGTERM)
+        self.restore()
+
     def test_a_node_that_goes_back_to_a_disk_snapshot_names_the_timeline_with_its_lost_writes(self) -> None:
         self.start()
         self.await_idle()

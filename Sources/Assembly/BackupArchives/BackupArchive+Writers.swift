@@ -18,7 +18,7 @@ enum MachineTime {
 enum TimelineDispute: String {
     /// Its writer has come back, and found another in its place.
     case returned
-    /// Its writer has lost records that it had shipped.
+    /// It has records that the successor's writer has lost, or never had.
     case rollback
 }
 
@@ -60,6 +60,8 @@ extension BackupArchive {
     func dispute(_ successor: Int, for timeline: Int, because reason: TimelineDispute) async throws {
         try await store.put(Self.key(ofDispute: successor), Array("\(timeline) \(reason.rawValue)".utf8))
     }
+
+    func isDisputed(_ timeline: Int) async throws -> Bool { try await store.get(Self.key(ofDispute: timeline)) != nil }
 
     /// Throws if the timeline that this one replaced may be the right one.
     func requireUndisputed(_ timeline: Int) async throws {

@@ -88,7 +88,7 @@ struct TimelineJoining: Sendable {
                 && !states.contains { $0.writer == source.writer && $0.succession(of: state) == .follows }
         }
         guard try await isVacant(others, readAt: readAt, own: own?.state.timeline) else { return nil }
-        return try await begin(after: states, latest: latest, installation)
+        return try await begin(after: states, latest: latest, own: own?.state, installation)
     }
 
     private func ownEnd(among ends: [TimelineEnd], _ installation: Installation) async throws -> TimelineEnd? {
@@ -167,10 +167,19 @@ struct TimelineJoining: Sendable {
         return try await source.logs[0].hasLost(cursor)
     }
 
-    /// - Parameter latest: the end of the latest timeline that has a base
-    private func begin(after earlier: [TimelineState], latest: TimelineState?, _ installation: Installation)
-        async throws -> TimelineState
-    {
+    /// Whether another node has taken this one's place and stopped, without the two having met.
+    private func isSuperseded(by state: TimelineState, former: TimelineState?) async throws -> Bool {
+        guard let former, !state.source.isSame(as: source.name), state.succession(of: former) == .follows
+        else { return false }
+        return try await !archive.isDisputed(state.timeline)
+    }
+
+    /// - Parameters:
+    ///   - latest: the end of the latest timeline that has a base
+    ///   - own: the end of the latest timeline that the log continues
+    private func begin(
+        after earlier: [TimelineState], latest: TimelineState?, own: TimelineState?, _ installation: Installation
+    ) async throws -> TimelineState {
         if let reason = try await source.node.logContradiction() {
             throw BackupError.refused("the log has lost records or was replaced, so it isn't backed up: \(reason)")
         }
@@ -202,8 +211,12 @@ struct TimelineJoining: Sendable {
             if parent != nil { start = ShippedLog.Cursor(position: await log.first()) }
             state.logs.append(start)
         }
-        if let latest, try await isRolledBack(from: latest) {
-            try await archive.dispute(number, for: latest.timeline, because: .rollback)
+        if let latest {
+            // A restored cluster can have a name that was used before, whereas a restored node has a new number.
+            let former = source.isCluster ? own : earlier.last { $0.source == source.name }
+            var lacksWrites = try await isRolledBack(from: latest)
+            if !lacksWrites { lacksWrites = try await isSuperseded(by: latest, former: former) }
+            if lacksWrites { try await archive.dispute(number, for: latest.timeline, because: .rollback) }
         }
         try await archive.append(ArchiveSegment(header: ArchiveSegment.Header(state: state)))
         progress.logger.info("backup: timeline \(number) begins in \(archive.location)")

@@ -178,6 +178,21 @@ class Clusters(ModeTest):
         self.assertNotIn("has a gap", "".join(log.read_text() for log in self.folder.glob("node-*.log")))
 
 
+class DefaultFiles(ModeTest):
+    def test_a_stopped_node_gets_each_sqlite_file_back(self) -> None:
+        data = self.server.data(0)
+        for name, words in (("control", ["--without-history"]), ("history", ["--without-control", "--replace-history"])):
+            words = ["--databases-only", f"--set=data-dir={data}", *words]
+            self.assertIn("stop the node", self.restore(*words, code=1))
+            self.server.stop(signal.SIGTERM)
+            for file in data.glob(f"{name}.sqlite*"):
+                file.unlink()
+            self.assertIn(f"Restored the {name}", self.restore(*words))
+            self.server.start()
+            self.expect_events(self.server, "ann")
+        self.assertEqual(self.server.administer("POST /databases/accept-loss")["accepted"], [])
+
+
 class StandaloneDatabases(ModeTest):
     kind = Single
     server: Single

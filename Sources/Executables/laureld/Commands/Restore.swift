@@ -4,6 +4,7 @@ import Foundation
 import HostProcess
 import Leaderboards
 import NodeSettings
+import NodeStorage
 
 /// `laureld restore`: creates data directories from a backup. `laurel restore` runs it.
 struct Restore: ParsableCommand {
@@ -40,7 +41,7 @@ struct Restore: ParsableCommand {
     var shards: Int?
     @Flag(help: "Make a copy for a rehearsal or staging, with webhooks, mail, payments and backups off.")
     var asCopy = false
-    @Flag(help: "Restore only the databases of a cluster or node that still has its log. It may be running.")
+    @Flag(help: "Restore only the databases of a cluster or node that still has its log. With Postgres, it may be running.")
     var databasesOnly = false
     @Flag(help: "With --databases-only: delete what the history database has, instead of refusing it.")
     var replaceHistory = false
@@ -87,7 +88,7 @@ struct Restore: ParsableCommand {
         let (time, records) = try point()
         let options = try CommonOptions.parse(
             ((toCluster ?? config).map { ["--config", $0] } ?? []) + assignments.flatMap { ["--set", $0] })
-        let settings = try options.settings()
+        var settings = try options.settings()
         // Checks the range.
         if let shards { _ = try options.settings(adding: [("shards", String(shards))]) }
         guard (settings.cluster.name != nil) == (toCluster != nil) else {
@@ -95,6 +96,7 @@ struct Restore: ParsableCommand {
                 toCluster == nil
                     ? "the settings name a cluster: use --to-cluster" : "\(toCluster!) has no setting cluster")
         }
+        if databasesOnly, toCluster == nil { try nameOwnFiles(in: &settings) }
         let scratch = databasesOnly ? try makeScratchDirectory() : nil
         defer { if let scratch { try? FileManager.default.removeItem(atPath: scratch) } }
         var request = RestoreRequest(
@@ -103,7 +105,21 @@ struct Restore: ParsableCommand {
         (request.isDatabasesOnly, request.replacesHistory) = (databasesOnly, replaceHistory)
         (request.time, request.timeline, request.records, request.shardCount) = (time, timeline, records, shards)
         (request.hasControl, request.hasHistory, request.isDry) = (!withoutControl, !withoutHistory, dryRun)
-        try runBlocking { [request] in try await request.run(settings, say: Console().say) }
+        try runBlocking { [request, settings] in try await request.run(settings, say: Console().say) }
+    }
+
+    /// Selects the data directory's SQLite files, unless the settings name a database to restore.
+    private func nameOwnFiles(in settings: inout Settings) throws {
+        let path = settings.dataDirectory
+        guard withoutControl || settings.controlURL == nil, withoutHistory || settings.historyURL == nil,
+            DataDirectory.exists(at: path)
+        else { return }
+        // Held until the process ends. A running node would go on with the files that it has open.
+        if flock(open(path + "/log/lock", O_RDONLY | O_CLOEXEC), LOCK_EX | LOCK_NB) != 0, errno == EWOULDBLOCK {
+            throw StartError("\(path) is in use: stop the node before you restore its SQLite files")
+        }
+        if settings.controlURL == nil { settings.controlURL = "sqlite:\(path)/control.sqlite" }
+        if settings.history == "sqlite" { settings.history = "sqlite:\(path)/history.sqlite" }
     }
 
     /// Only its owner can read it, because it gets the decrypted backup.

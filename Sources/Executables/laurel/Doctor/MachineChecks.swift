@@ -39,7 +39,7 @@ struct MachineChecks {
                 .problem(.ports, $0, "ss -lntup shows which program uses each port.")
             }
             let down = Finding.problem(
-                .node, "The node doesn't respond.", "Fix the problems above and start it. \(journal)")
+                .node, "The node doesn't respond.", "Fix any problems above and start it. \(journal)")
             return (obstacles.isEmpty ? [.ok(.ports, "Free: \(list).")] : obstacles) + [down]
         }
         let closed: [Finding] = addresses.filter { $0.obstacle == nil }.map {

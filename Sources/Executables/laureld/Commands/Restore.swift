@@ -41,7 +41,7 @@ struct Restore: ParsableCommand {
     var shards: Int?
     @Flag(help: "Make a copy for a rehearsal or staging, with webhooks, mail, payments and backups off.")
     var asCopy = false
-    @Flag(help: "Restore only the databases of a cluster or node that still has its log. With Postgres, it may be running.")
+    @Flag(help: "Restore only the databases of a cluster or node that still has its log.")
     var databasesOnly = false
     @Flag(help: "With --databases-only: delete what the history database has, instead of refusing it.")
     var replaceHistory = false

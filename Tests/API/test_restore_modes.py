@@ -181,8 +181,8 @@ class Clusters(ModeTest):
 class DefaultFiles(ModeTest):
     def test_a_stopped_node_gets_each_sqlite_file_back(self) -> None:
         data = self.server.data(0)
-        for name, words in (("control", ["--without-history"]), ("history", ["--without-control", "--replace-history"])):
-            words = ["--databases-only", f"--set=data-dir={data}", *words]
+        for name, flags in (("control", ["--without-history"]), ("history", ["--without-control", "--replace-history"])):
+            words = ["--databases-only", f"--set=data-dir={data}", *flags]
             self.assertIn("stop the node", self.restore(*words, code=1))
             self.server.stop(signal.SIGTERM)
             for file in data.glob(f"{name}.sqlite*"):

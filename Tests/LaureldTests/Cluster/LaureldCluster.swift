@@ -122,6 +122,26 @@ final class LaureldCluster {
         }
     }
 
+    /// The size of a stream of the log, according to JetStream.
+    func byteCount(of stream: String) throws -> Int {
+        try askLog("STREAM.INFO.\(stream)", for: /"state":\{"messages":\d+,"bytes":(\d+)/)
+    }
+
+    /// Calls JetStream's API, and returns the number that the pattern captures in its reply.
+    func askLog(_ call: String, _ request: String = "", for pattern: Regex<(Substring, Substring)>) throws -> Int {
+        let connection = try RawConnection(port: log.addresses[0].port)
+        _ = try connection.receiveLine()
+        try connection.send(
+            #"CONNECT {"verbose":false,"user":"laurel","pass":"log pass","lang":"test","version":"1"}"# + "\r\n"
+                + "SUB _INBOX.test 1\r\nPUB $JS.API.\(call) _INBOX.test \(request.utf8.count)\r\n\(request)\r\n")
+        _ = try connection.receiveLine()
+        let reply = try connection.receiveLine()
+        guard let found = reply.firstMatch(of: pattern), let number = Int(found.1) else {
+            throw Failure("unexpected reply to \(call): \(reply.prefix(200))")
+        }
+        return number
+    }
+
     /// The last lines that each node has printed.
     var story: String {
         nodes.map { $0.process.output.text.split(separator: "\n").suffix(30).joined(separator: "\n") }

@@ -40,22 +40,6 @@ extension RealClusters {
             return page.entries.map { "\($0.user) \(Int($0.score))" }
         }
 
-        /// What the stream has, as JetStream says.
-        private func logBytes(_ cluster: LaureldCluster) throws -> Int {
-            let connection = try RawConnection(port: cluster.log.addresses[0].port)
-            _ = try connection.receiveLine()
-            try connection.send(
-                #"CONNECT {"verbose":false,"user":"laurel","pass":"log pass","lang":"test","version":"1"}"# + "\r\n"
-                    + "SUB _INBOX.test 1\r\nPUB $JS.API.STREAM.INFO.LRL-test-0 _INBOX.test 0\r\n\r\n")
-            _ = try connection.receiveLine()
-            let info = try connection.receiveLine()
-            guard let found = info.firstMatch(of: /"state":\{"messages":\d+,"bytes":(\d+)/), let bytes = Int(found.1)
-            else {
-                throw Failure("no state in \(info.prefix(200))")
-            }
-            return bytes
-        }
-
         @Test(
             "Several times the log's size is taken; owners that are killed, and nodes whose disks are emptied, find all of it"
         )
@@ -85,7 +69,9 @@ extension RealClusters {
             try cluster.add(emptied)
             try fill(10)
             // A node that is left alone cuts nothing, and can claim only as long as there is room.
-            _ = try eventually("the log was cut") { try logBytes(cluster) < Self.logBytes / 4 * 3 ? true : nil }
+            try eventually("the log was cut") {
+                try cluster.byteCount(of: "LRL-test-0") < Self.logBytes / 4 * 3 ? () : nil
+            }
             let expected = Set((0..<100).map { "u\($0) \(rounds)" })
             // To stop the others before it has what they have would leave it with nothing to serve, until they come back.
             _ = try eventually("the emptied node follows the leaderboard's shard, or owns it, and has everything") {

@@ -32,8 +32,8 @@ extension RealClusters {
             }
             #expect(old <= 60_000)
             // What is to be fresh is asked there, and what comes there arrives here.
-            #expect(
-                try here.post("/v1/scores/update", #"{"leaderboard":"eu-cup","user":"ann","score":3}"#).status == 200)
+            let forwarded = try here.post("/v1/scores/update", #"{"leaderboard":"eu-cup","user":"ann","score":3}"#)
+            try #require(forwarded.status == 200, "\(forwarded.text)")
             #expect(try here.get("/v1/leaderboards/eu-cup/rank/ann").text.contains(#""score":5"#))
             _ = try eventually("it is mirrored") {
                 try here.get("/v1/leaderboards/eu-cup/rank/ann?max_age_ms=60000").text.contains(#""score":5"#)
@@ -291,39 +291,41 @@ final class LaureldRegions {
     private static let logBytesOfEU = 1 << 20
     /// Where `eu-cup` lies.
     private static let shard = 1
+    private static let stream = "LRL-eu-cluster-\(shard % 3)"
 
     /// Scores of `filler` in `eu-cup`.
     private(set) var fillCount = 0
 
-    /// Writes scores of `filler` until `eu` has given back all of the leaderboard's log that there was.
+    /// Writes scores of `filler` until `eu` has cut all of the leaderboard's earlier log, and takes writes again.
     func cutLogOfEU() throws {
         let end = try log(firstOf: false)
         try eventually("the log is cut") { () -> Void? in
-            let entry =
-                #"{"leaderboard":"eu-cup","user":"filler","score":1,"metadata":{"ballast":"\#(String(repeating: "x", count: 900))"}}"#
-            let body = #"{"updates":[\#(Array(repeating: entry, count: 50).joined(separator: ","))]}"#
-            let answer = try eu.nodes[0].client.post("/v1/scores/update", body)
-            if answer.status == 200 { fillCount += 50 }
+            try fill(50)
             return try log(firstOf: true) > end ? () : nil
         }
+        try eventually("the log has room") {
+            try eu.byteCount(of: Self.stream) < Self.logBytesOfEU / 4 * 3 ? () : nil
+        }
+        // The node checks the log's size once a second, and refuses writes until it has.
+        try eventually("the node has noticed the room") { try fill(1) ? () : nil }
+    }
+
+    /// Writes scores of about 1 KB each. False if they were refused.
+    @discardableResult
+    private func fill(_ count: Int) throws -> Bool {
+        let ballast = String(repeating: "x", count: 900)
+        let entry = #"{"leaderboard":"eu-cup","user":"filler","score":1,"metadata":{"ballast":"\#(ballast)"}}"#
+        let body = #"{"updates":[\#(Array(repeating: entry, count: count).joined(separator: ","))]}"#
+        guard try eu.nodes[0].client.post("/v1/scores/update", body).status == 200 else { return false }
+        fillCount += count
+        return true
     }
 
     /// Of the shard of `eu-cup` in the log of `eu`: the sequence of its first record, or of its last one.
-    private func log(firstOf isFirst: Bool) throws -> UInt64 {
-        let (stream, subject) = ("LRL-eu-cluster-\(Self.shard % 3)", "lrl.eu-cluster.\(Self.shard % 3).\(Self.shard)")
+    private func log(firstOf isFirst: Bool) throws -> Int {
+        let subject = "lrl.eu-cluster.\(Self.shard % 3).\(Self.shard)"
         let request = isFirst ? #"{"seq":1,"next_by_subj":"\#(subject)"}"# : #"{"last_by_subj":"\#(subject)"}"#
-        let connection = try RawConnection(port: eu.log.addresses[0].port)
-        _ = try connection.receiveLine()
-        try connection.send(
-            #"CONNECT {"verbose":false,"user":"laurel","pass":"log pass","lang":"test","version":"1"}"# + "\r\n"
-                + "SUB _INBOX.test 1\r\nPUB $JS.API.STREAM.MSG.GET.\(stream) _INBOX.test \(request.utf8.count)\r\n\(request)\r\n"
-        )
-        _ = try connection.receiveLine()
-        let message = try connection.receiveLine()
-        guard let found = message.firstMatch(of: /"seq":(\d+)/), let sequence = UInt64(found.1) else {
-            throw Failure("no sequence in \(message.prefix(200))")
-        }
-        return sequence
+        return try eu.askLog("STREAM.MSG.GET.\(Self.stream)", request, for: /"seq":(\d+)/)
     }
 
     /// Another file for all nodes, while they run.

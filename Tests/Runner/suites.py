@@ -2,6 +2,7 @@
 
 import os
 import re
+import shutil
 import subprocess
 import sys
 from collections import defaultdict
@@ -64,5 +65,7 @@ def python_suites(target: str, folder: Path, is_chosen: Choice) -> Iterator[Suit
     environment["PYTHONPATH"] = ":".join(str(ROOT / path) for path in [str(folder), *PYTHON_PATH])
     # The listing imports every file. It keeps their bytecode, so that no suite compiles them again.
     listing = subprocess.check_output(program, text=True, cwd=folder, env=environment | {"PYTHONDONTWRITEBYTECODE": ""})
+    # SwiftPM warns of unknown files in a target's folder.
+    shutil.rmtree(ROOT / "Tests/LaureldTests/Dashboard/__pycache__", ignore_errors=True)
     for name, tests, _ in grouped(listing, is_chosen, r"SDKTests|\w+\.\w+"):
         yield Suite(name, tests, [*program, *tests], folder, environment)

@@ -3311,9 +3311,8 @@ components:
         dimensions: {type: [object, "null"], maxProperties: 4, additionalProperties: {type: [string, "null"], minLength: 1, maxLength: 64}, description: "The level, as in the score."}
     RunTicket:
       type: object
-      required: [id, ticket, seed, expires_at]
+      required: [ticket, seed, expires_at]
       properties:
-        id: {type: string, description: The ID that the run will have.}
         ticket: {type: string}
         seed: {type: string, pattern: "^[0-9a-f]{32}$"}
         expires_at: {type: string, format: date-time}

@@ -32,7 +32,7 @@ class RunTickets(PlayerTest, BoardTest):
     def test_a_ticket_counts_once_through_retries_restarts_and_an_erasure(self) -> None:
         self.begin("once", columns=[{"operator": "sum", "max": 100}])
         first, second = self.start(), self.start()
-        self.assertRegex(first["id"] + first["seed"], "^run_[0-9a-f]{48}$")
+        self.assertRegex(first["seed"], "^[0-9a-f]{32}$")
         self.assertNotEqual(first["seed"], second["seed"])
         self.assertIn("code", self.submit("once", "ann", 101, run=first["ticket"]))
         self.expect(None, first, once="k")
@@ -55,7 +55,7 @@ class RunTickets(PlayerTest, BoardTest):
             self.begin(board, dimensions=dimensions)
             tickets.append(self.start(**level))
         foreign, own = tickets
-        for wrong in (foreign, {"ticket": own["id"]}, {"ticket": "é"}, {"ticket": "f" * 56}):
+        for wrong in (foreign, {"ticket": own["seed"]}, {"ticket": "é"}, {"ticket": "f" * 56}):
             self.expect("run_invalid", wrong, dimensions=level)
         self.expect("run_invalid", own, user="bob", dimensions=level)
         for other in ({}, {"track": "alps"}, {"track": "kart", "car": "alps"}):

@@ -133,7 +133,7 @@ class Runs(PlayerTest, BoardTest):
 
         started = json.loads(laurel("start", "ann", "--dimension", "track:alps", "--json"))
         held = self.submit("typed", "ann", 3, run=started["ticket"], dimensions={"track": "alps"}, attachment="cHJvb2Y=")["run"]
-        self.assertIn(started["id"], laurel("list"))
+        self.assertIn(held, laurel("list"))
         self.assertIn(started["seed"], laurel("show", held))
         self.assertEqual(laurel("attachment", held), "proof")
         self.assertIn("accepted", laurel("decide", held, "accept", "--reason", "Clean"))

@@ -73,14 +73,23 @@ class Push(test_mail.MailTest):
         endpoint = self.administer("POST", f"{PROJECT}/endpoints", url=self.origin + path, types=["run.pending"])
         return endpoint | {"path": f"/admin/v1{PROJECT}/endpoints/{endpoint['id']}"}
 
-    def play(self, user: str, **more: object) -> Document:
-        """Returns the ticket of a run that is now pending."""
+    def restore(self, *options: str) -> None:
+        """Replaces the node's data with the backup in the folder `backup`, and starts it again."""
+        self.running.close()
+        original = self.node.data.rename(self.folder / "original")
+        execute(PROGRAMS / "laurel", "restore", "backup", *options, "--to-directory", self.node.data, cwd=self.folder)
+        for name in ("pepper", "admin.key", "operator.key"):
+            (original / name).replace(self.node.data / name)
+        self.boot()
+
+    def play(self, user: str, ticket: Document | None = None, **more: object) -> Document:
+        """Returns the ticket and the ID of a run that is now pending."""
         headers = {"Authorization": f"Bearer {token(user, self.lead + 3600)}"}
-        ticket: Document = self.ask("POST", f"{BOARD}/runs", {"user": user}, headers)
+        ticket = ticket or self.ask("POST", f"{BOARD}/runs", {"user": user}, headers)
         score = {"leaderboard": "race", "user": user, "score": 7, "run": ticket["ticket"], **more}
         outcome = self.ask("POST", "/v1/scores/update", score, headers)
         self.assertTrue(outcome.get("pending"), outcome)
-        return ticket
+        return ticket | {"id": outcome["run"]}
 
     def expect(self, run: Document, state: str) -> None:
         eventually(lambda: self.ask("GET", f"{BOARD}/runs/{run['id']}")["state"] == state)
@@ -128,8 +137,9 @@ class Push(test_mail.MailTest):
         self.verifier.responses = {"eve": (200, '{"verdict":"reject"}')}
         self.ask("PATCH", BOARD, {"runs": {"verify": {"by": "server", "top": 1}}})
         self.ask("POST", "/v1/scores/update", {"leaderboard": "race", "user": "ann", "score": 9})
-        run = self.ask("POST", f"{BOARD}/runs", {"user": "eve"})
-        self.ask("POST", "/v1/scores/update", {"leaderboard": "race", "user": "eve", "score": 7, "run": run["ticket"]})
+        ticket = self.ask("POST", f"{BOARD}/runs", {"user": "eve"})["ticket"]
+        self.ask("POST", "/v1/scores/update", {"leaderboard": "race", "user": "eve", "score": 7, "run": ticket})
+        (run,) = self.ask("GET", f"{BOARD}/runs?user=eve")["runs"]
         self.assertEqual(self.ranked(), ["ann", "eve"])
         self.ask("PATCH", BOARD, {"runs": {"verify": {"by": "server", "top": 2}}})
         self.expect(run, "rejected")
@@ -223,6 +233,16 @@ class Push(test_mail.MailTest):
         laurel("restore-part", "backup", "--project", "default", "--leaderboard", "race", "--replace")
         self.expect(run, "accepted")
 
+    def test_a_verdict_for_a_run_that_a_restore_has_lost_accepts_no_other_score(self) -> None:
+        ticket = self.ask("POST", f"{BOARD}/runs", {"user": "eve"})
+        execute(PROGRAMS / "laurel", "backup", "backup", "--no-verify", "--admin", f"127.0.0.1:{self.ports['admin']}", cwd=self.folder)
+        honest = self.play("eve", ticket)
+        self.restore()
+        made_up = self.play("eve", ticket, score=9000)
+        late = self.ask("POST", f"{BOARD}/runs/{honest['id']}/verdict", {"verdict": "accept"})
+        self.assertEqual((late.get("code"), self.ranked()), ("run_not_found", []))
+        self.expect(made_up, "pending")
+
     def test_an_older_control_database_holds_runs_until_the_loss_is_accepted(self) -> None:
         path = self.subscribe("/deleted")["path"]
         self.running.close()
@@ -258,12 +278,7 @@ class Push(test_mail.MailTest):
         execute(PROGRAMS / "laurel", "backup", "backup", "--no-verify", "--admin", f"127.0.0.1:{self.ports['admin']}", cwd=self.folder)
         self.boot("history=off")
         pull("ann")
-        self.running.close()
-        original = self.node.data.rename(self.folder / "original")
-        execute(PROGRAMS / "laurel", "restore", "backup", "--as-copy", "--to-directory", self.node.data, cwd=self.folder)
-        for name in ("pepper", "admin.key", "operator.key"):
-            (original / name).replace(self.node.data / name)
-        self.boot()
+        self.restore("--as-copy")
         pull("bob")
 
     def test_owners_hear_once_of_a_missing_paused_or_failing_verifier(self) -> None:

@@ -141,6 +141,8 @@ class Rules(Results):
             self.assertEqual({name: answer.get(name) and "…" if value == "…" else answer.get(name) for name, value in expected.items()},
                              expected, f"{step} returned {answer}")
             self.kept |= {name: answer[field] for name, field in step.get("keep", {}).items()}
+            for name, field in step.get("keep_only", {}).items():
+                (self.kept[name],) = answer[field]
         if "requests" in step:
             self.assertEqual(len(self.proxy.seen) - before, step["requests"], step)
         self.check_queue(step, self.proxy.seen[before:])

@@ -42,7 +42,6 @@ export interface RunQuery extends Abortable {
 }
 
 export interface RunTicket {
-  id: string
   ticket: string
   /** 32 hex digits. */
   seed: string

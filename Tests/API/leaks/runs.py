@@ -12,12 +12,12 @@ SCORES = itertools.count(100)
 
 
 def play(board: str, tenant: Tenant, user: str | None = None, secret: str | None = None, *, has_attachment: bool = True) -> str:
-    """Returns the run's ID."""
+    """Returns the run's ID if it is pending."""
     ask, user = partial(tenant.node.public.ask, secret or tenant.key, "POST"), user or fresh()
     start = accepted(ask(f"/v1/leaderboards/{tenant.board(board)}/runs", {"user": user})).json()
     score = {"leaderboard": board, "user": user, "score": next(SCORES), "run": start["ticket"]}
-    accepted(ask("/v1/scores/update", score | ({"attachment": fresh(600)} if has_attachment else {})))
-    return str(start["id"])
+    outcome = accepted(ask("/v1/scores/update", score | ({"attachment": fresh(600)} if has_attachment else {}))).json()
+    return str(outcome.get("run", ""))
 
 
 def improve(board: str, tenant: Tenant) -> None:
@@ -26,8 +26,9 @@ def improve(board: str, tenant: Tenant) -> None:
 
 
 def reject(board: str, tenant: Tenant, user: str | None = None) -> None:
-    path = f"/v1/leaderboards/{board}/runs/{play(board, tenant, user)}/verdict"
-    accepted(tenant.ask("POST", path, {"verdict": "reject", "reason": fresh(400)}))
+    path = f"/v1/leaderboards/{board}/runs"
+    run = play(board, tenant, user) or tenant.require("GET", f"{path}?user={user}&state=unverified")["runs"][-1]["id"]
+    accepted(tenant.ask("POST", f"{path}/{run}/verdict", {"verdict": "reject", "reason": fresh(400)}))
 
 
 def run_trials() -> Iterator[Trial]:

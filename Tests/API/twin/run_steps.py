@@ -70,8 +70,9 @@ class RunSteps(GuestSteps):
         if "code" in found:
             return None
         for other in board.tickets.values():
-            if (other.response["seed"] == found["seed"]) != bool(season and other.season is season) or other.response["id"] == found["id"]:
-                raise MismatchError(f"the seed or ID of {found} is wrong, given {other.response}")
+            has_same_seed = other.response["seed"] == found["seed"]
+            if has_same_seed != bool(season and other.season is season) or other.response["ticket"] == found["ticket"]:
+                raise MismatchError(f"the seed or ticket of {found} is wrong, given {other.response}")
         board.tickets[found["ticket"]] = Ticket(self.user, car, self.now, end, season, found)
         self.now += MOMENT
         self.pause()
@@ -203,6 +204,15 @@ class RunSteps(GuestSteps):
         return found
 
     # Checks
+
+    def compare(self, request: str, response: Document, expected: Document, body: object = None) -> None:
+        """Also learns the ID of a pending run, which must not change afterwards."""
+        super().compare(request, response, expected, body)
+        if expected.get("pending") and isinstance(body, dict):
+            for run in self.boards[body["leaderboard"]].runs:
+                if run.score.body["metadata"] == body["metadata"]:
+                    self.compare(request, response, {"run": run.id or response["run"]}, body)
+                    run.id = response["run"]
 
     def run_difference(self, found: list[Document], runs: list[Run]) -> str | None:
         """Also learns the IDs, which must not change afterwards."""

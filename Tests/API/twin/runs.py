@@ -126,7 +126,7 @@ class RunBoard(Board):
             return response | whole | ({"levels": [level | {"value": score.car}]} if score.car else {})
         waits = "operator" in score.body or any(self.best_rank(score, *ranking) <= self.depth(*ranking) for ranking in changed)
         run = Run(score, {season.window for season in seasons if seasons[season]}, ticket, is_ranked=not waits,
-                  former_values=dict(self.values[score.user]), id=ticket.response["id"] if ticket else None)
+                  former_values=dict(self.values[score.user]))
         if waits:
             self.make_room(run, now)
         self.runs.append(run)
@@ -137,8 +137,7 @@ class RunBoard(Board):
         for season in timely:
             self.open(season, now)
         self.enqueue(run, now)
-        return response | self.submitted(score) | {
-            "accepted": False, "pending": True, "rank": outcomes[None, None]["rank"], "windows": [], **({"run": run.id} if run.id else {})}
+        return response | self.submitted(score) | {"accepted": False, "pending": True, "rank": outcomes[None, None]["rank"], "windows": []}
 
     def best_rank(self, score: Score, season: Season | None, car: str | None) -> int:
         """Ahead of all equal scores."""

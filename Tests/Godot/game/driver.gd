@@ -140,7 +140,7 @@ func describe(kind: String, it: Variant) -> Dictionary:
 			var entry := fields(it, ["metadata", "percentile", "name", "display", "attachment_bytes"])
 			return entry.merged({"entry": row(it), "at": roundi(it.updated_at * 1000)})
 		"ranks": return {"entries": it.entries.map(row), "not_found": it.not_found, "relative": column(it.entries, "relative_rank")}
-		"start_run": return fields(it, ["id", "ticket", "seed"])
+		"start_run": return fields(it, ["ticket", "seed"])
 		"runs": return {"runs": column(it.runs, "id"), "cursor": or_null(it.next_cursor)}
 		"run", "decide_run": return fields(it, ["seed", "reason", "dimensions"]).merged({"run": line(it, ["user", "scores", "state"])})
 		"attachment", "run_attachment": return {"attachment": Marshalls.raw_to_base64(it.bytes)} if it.bytes else {}

@@ -151,7 +151,7 @@ static class Driver
                 return new Document { ["winner"] = Won(winner) };
             case "start_run":
                 var started = await board.StartRunAsync(user, details.Dimensions);
-                return new Document { ["id"] = started.Id, ["ticket"] = started.Ticket, ["seed"] = started.Seed };
+                return new Document { ["ticket"] = started.Ticket, ["seed"] = started.Seed };
             case "runs":
                 var listed = await board.RunsAsync(user, step.At<string>("state"), limit, step.At<string>("cursor"));
                 return new Document { ["runs"] = listed.Runs.Select(each => each.Id), ["cursor"] = listed.NextCursor };

@@ -266,7 +266,7 @@ struct Driver {
         switch step["call"] {
         case "start_run":
             let started = try await board.startRun(user: user!, dimensions: dimensions)
-            return try json(["id": started.id, "ticket": started.ticket, "seed": started.seed])
+            return try json(["ticket": started.ticket, "seed": started.seed])
         case "runs":
             let state = step["state"].string.flatMap(RecordedRun.State.init)
             let page = try await board.runs(

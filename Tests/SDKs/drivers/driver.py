@@ -51,7 +51,7 @@ def summary(call: str, found: Any) -> Document:
     """What a call about a leaderboard has returned."""
     match call:
         case "start_run":
-            return {"id": found.id, "ticket": found.ticket, "seed": found.seed}
+            return {"ticket": found.ticket, "seed": found.seed}
         case "runs":
             return {"runs": [each.id for each in found.runs], "cursor": found.next_cursor}
         case "run" | "decide_run":

@@ -19,14 +19,13 @@ class RunQuery(TypedDict, total=False):
 
 @dataclass(frozen=True)
 class RunTicket:
-    id: str
     ticket: str
     seed: str  # 32 hex digits.
     expires_at: datetime
 
     @classmethod
     def of(cls, row: Document) -> Self:
-        return cls(row["id"], row["ticket"], row["seed"], datetime.fromisoformat(row["expires_at"]))
+        return cls(row["ticket"], row["seed"], datetime.fromisoformat(row["expires_at"]))
 
 
 @dataclass(frozen=True)

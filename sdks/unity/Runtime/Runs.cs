@@ -8,14 +8,13 @@ namespace Laurel
 {
     public sealed class RunTicket
     {
-        public readonly string Id, Ticket;
+        public readonly string Ticket;
         /// <summary>32 hex digits.</summary>
         public readonly string Seed;
         public readonly DateTimeOffset ExpiresAt;
 
         internal RunTicket(object json)
         {
-            Id = json.Text("id");
             Ticket = json.Text("ticket");
             if (Ticket == null) throw LaurelException.BadAnswer(null);
             Seed = json.Text("seed");

@@ -2,7 +2,6 @@ package import Leaderboards
 
 /// What a player gets at the start of a run.
 package struct IssuedTicket: Hashable, Sendable, FieldCoded {
-    package let id: RunID
     /// The score carries it as `run`.
     package let text: String
     /// 32 hex digits.
@@ -10,12 +9,12 @@ package struct IssuedTicket: Hashable, Sendable, FieldCoded {
     /// By the leaderboard's clock.
     package let expiresAt: Timestamp
 
-    package init(id: RunID, text: String, seed: String, expiresAt: Timestamp) {
-        (self.id, self.text, self.seed, self.expiresAt) = (id, text, seed, expiresAt)
+    package init(text: String, seed: String, expiresAt: Timestamp) {
+        (self.text, self.seed, self.expiresAt) = (text, seed, expiresAt)
     }
 
     /// Leaves room for longer formats.
     package static let textByteCountMax = 512
 
-    package static let layout = Layout(Self.init, .value(\.id), .text(\.text), .text(\.seed), .time(\.expiresAt))
+    package static let layout = Layout(Self.init, .text(\.text), .text(\.seed), .time(\.expiresAt))
 }

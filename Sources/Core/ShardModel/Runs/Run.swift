@@ -1,6 +1,6 @@
 package import Leaderboards
 
-/// Names a run within its leaderboard: `run_` and 16 hex digits. A run with a ticket has the ticket's ID.
+/// Names a run within its leaderboard: `run_` and 16 hex digits.
 package struct RunID: Hashable, Sendable, CustomStringConvertible, FieldCoded {
     package let value: UInt64
 

@@ -19,7 +19,7 @@ struct RunsCommand: AsyncParsableCommand {
                 return JSONValue.Member(parts[0], .string(parts[1]))
             }
             let ticket = try await board.post("runs", ["user": .string(user), "dimensions": .object(levels)])
-            try board.show(ticket, "id", "ticket", "seed", "expires_at")
+            try board.show(ticket, "ticket", "seed", "expires_at")
         }
     }
 

@@ -30,7 +30,7 @@ extension GatewayResponder {
             key, user: Array(batch.text(start.user)), attributes: Array(batch.text(start.attributes)))
         let ticket = try await service.apply(request).value
         return answer(json: [
-            "id": .string(ticket.id.description), "ticket": .string(ticket.text), "seed": .string(ticket.seed),
+            "ticket": .string(ticket.text), "seed": .string(ticket.seed),
             "expires_at": .string(ticket.expiresAt.description),
         ])
     }

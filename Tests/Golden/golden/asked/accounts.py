@@ -126,9 +126,9 @@ def friends() -> Iterator[Step]:
 def runs() -> Iterator[Step]:
     key, path = "indie-key", "/v1/leaderboards/proofs/runs"
     yield http("POST /v1/leaderboards", "a leaderboard with runs", key, json={"id": "proofs", "runs": {"verify": {"by": "moderator"}}})
-    yield http(f"POST {path}", key=key, json={"user": "ann"}, save={"run": "json.id", "run-ticket": "json.ticket"}, loose=True)
+    yield http(f"POST {path}", key=key, json={"user": "ann"}, save={"run-ticket": "json.ticket"}, loose=True)
     held = score("proofs", "ann", 1, run="{{run-ticket}}", attachment="Z2hvc3Q=")
-    yield http("POST /v1/scores/update", "a score that awaits a verdict", key, json=held, loose=True)
+    yield http("POST /v1/scores/update", "a score that awaits a verdict", key, json=held, save={"run": "json.run"}, loose=True)
     for rest in ("", "/{{run}}", "/{{run}}/attachment"):
         yield http(f"GET {path}{rest}", key=key, loose=True)
     yield http(f"POST {path}/{{{{run}}}}/verdict", key=key, json={"verdict": "accept"}, loose=True)

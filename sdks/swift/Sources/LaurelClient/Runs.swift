@@ -1,14 +1,12 @@
 import Foundation
 
 public struct RunTicket: Sendable, Hashable {
-    public let id: String
     public let ticket: String
     /// 32 hex digits.
     public let seed: String
     public let expiresAt: Date
 
     init(_ json: JSON) throws {
-        id = try required(json["id"].string)
         ticket = try required(json["ticket"].string)
         seed = try required(json["seed"].string)
         expiresAt = try required(json["expires_at"].date)

@@ -47,10 +47,10 @@ package struct RunTickets {
         var start = whole.time(at: record.clockTime)
         if let season { start = max(start, season.start) }
         if let clear = lastClear(of: levels, in: whole) { start = max(start, clear) }
-        var ticket = Ticket(id: RunID(value: random[0]), startedAt: start, expiresAt: end)
+        var ticket = Ticket(id: random[0], startedAt: start, expiresAt: end)
         guard let text = user.withUnsafeBytes({ ticket.sign(for: $0, on: levels, season: season?.name, in: whole) })
         else { throw .objection(shard.mayWrite(revision: 3) ? .busy : .olderNodes) }
-        return IssuedTicket(id: ticket.id, text: text, seed: ticket.seed, expiresAt: end)
+        return IssuedTicket(text: text, seed: ticket.seed, expiresAt: end)
     }
 
     /// Checks a score's ticket without using it up, and dates the score within the run. Nil if it has and needs none.

@@ -7,14 +7,14 @@ import ShardModel
 /// Its text is the Base64 of its layout and a signature. The signature also covers the leaderboard, the player, the level
 /// and the seed, which the shard derives again from the score.
 struct Ticket: FieldCoded {
-    let id: RunID
+    let id: UInt64
     let startedAt: Timestamp
     let expiresAt: Timestamp
     /// 32 hex digits.
     var seed = ""
 
     static let layout = Layout(
-        { Self(id: $0, startedAt: $1, expiresAt: $2) }, .value(\.id), .time(\.startedAt), .time(\.expiresAt))
+        { Self(id: $0, startedAt: $1, expiresAt: $2) }, .fixed(\.id), .time(\.startedAt), .time(\.expiresAt))
 
     /// Leaves no spare bits in the text.
     static let signatureByteCount = 18
@@ -28,7 +28,7 @@ struct Ticket: FieldCoded {
         let notes = whole.members.notes
         guard let seedKey = notes[TicketNote.seedKey], let signingKey = notes[TicketNote.signingKey] else { return nil }
         var source = ByteWriter()
-        source.writeRuns(season.map { [$0.window, $0.id] } ?? [id.description])
+        source.writeRuns(season.map { [$0.window, $0.id] } ?? [String(id)])
         seed = Array(HMAC.code(of: source.bytes, key: seedKey).bytes.prefix(16)).hexadecimal
 
         var signed = ByteWriter()
@@ -49,7 +49,9 @@ enum TicketNote {
     static let allUsed: [UInt8] = [0xDA]
 
     /// An empty note: the minute by which the ticket expires, in four big-endian bytes, and its id.
-    static func used(_ ticket: Ticket) -> [UInt8] { used(expiringBy: ticket.expiresAt) + ticket.id.encoded }
+    static func used(_ ticket: Ticket) -> [UInt8] {
+        used(expiringBy: ticket.expiresAt) + withUnsafeBytes(of: ticket.id.littleEndian) { Array($0) }
+    }
 
     /// The prefix of one minute's notes.
     static func used(expiringBy time: Timestamp) -> [UInt8] {

@@ -77,10 +77,10 @@ extension VerifiedRuns {
         -> StoredRun
     {
         let number = whole.runTally.lastNumber + 1
-        // With the time, a verdict from before a restore can't meet another run that has the same number.
+        // With the time, a verdict from before a restore can't meet another run with the same number or ticket.
         let source = [UInt64(number), UInt64(bitPattern: time.milliseconds), whole.incarnation]
         var run = Run(
-            id: arrival.ticket?.id ?? RunID(value: source.withUnsafeBytes { ChainHash.digest(of: $0) }.low),
+            id: RunID(value: source.withUnsafeBytes { ChainHash.digest(of: $0) }.low),
             user: Array(operation.user), state: .unverified, score: operation.score, at: operation.at)
         (run.seed, run.startedAt, run.isRanked) = (
             arrival.ticket?.seed, arrival.ticket?.startedAt, !operation.isDeferred

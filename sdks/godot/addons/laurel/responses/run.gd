@@ -28,7 +28,6 @@ var decided_at: float
 
 class Ticket:
 	extends LaurelResponse
-	var id: String
 	var ticket: String
 	## 32 hex digits.
 	@warning_ignore("shadowed_global_identifier")

@@ -18,7 +18,8 @@ struct TruncationTests {
     )
     func smallLog() async throws {
         for count in 1...2 {
-            let place = ClusterPlace(shardCount: 1)
+            // A full log must not depend on the timeout after which checkpoints are asked for again.
+            let place = ClusterPlace(shardCount: 1, wishMax: .seconds(86_400))
             let limit = 48 << 10
             place.records.limit(byteCount: limit)
             let members = (1...UInt64(count)).map { place.member($0) }

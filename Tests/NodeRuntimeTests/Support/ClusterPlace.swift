@@ -40,13 +40,15 @@ final class ClusterPlace: Sendable {
     /// - Parameter waitersMax: how many requests may wait in a shard, if not as many as usual
     init(
         shardCount: Int = 4, lease: Duration = .seconds(2), keep: Duration = .seconds(86_400),
-        fetchDistance: UInt64 = 4096, checkpointAge: Duration = .seconds(60), waitersMax: Int? = nil
+        fetchDistance: UInt64 = 4096, checkpointAge: Duration = .seconds(60), waitersMax: Int? = nil,
+        wishMax: Duration = LogKeeping().wishMax
     ) {
         self.waitersMax = waitersMax
         self.shardCount = shardCount
         self.checkpointAge = checkpointAge
         var keeping = LogKeeping()
         keeping.keep = keep
+        keeping.wishMax = wishMax
         keeping.fetchDistance = fetchDistance
         self.keeping = keeping
         terms = LeaseTerms(duration: lease)

@@ -168,6 +168,8 @@ package struct LogKeeping: Sendable {
     /// A node fetches another node's checkpoint if that saves it as many records. Records are up to a mebibyte each, so
     /// the checkpoint costs less.
     package var fetchDistance: UInt64 = 4096
+    /// How long to wait for checkpoints that were asked for, before asking again.
+    package var wishMax: Duration = .seconds(60)
 
     package init() {}
 }

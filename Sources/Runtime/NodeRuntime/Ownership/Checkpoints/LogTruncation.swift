@@ -39,8 +39,6 @@ actor LogTruncation {
     private static let lookInterval: Duration = .seconds(1)
     private static let hurriedInterval: Duration = .seconds(2)
     private static let patientInterval: Duration = .seconds(10)
-    /// How long to wait before newer checkpoints are asked for again.
-    private static let wishMax: Duration = .seconds(60)
     private static let shardsAtOnce = 64
 
     init(
@@ -106,7 +104,7 @@ actor LogTruncation {
             // is due.
             return .look
         }
-        if let askedAt = progress.askedAt, now - askedAt < Self.wishMax { return .verified }
+        if let askedAt = progress.askedAt, now - askedAt < exchange.keeping.wishMax { return .verified }
         return isNearlyFull ? .newer : .verified
     }
 
@@ -171,8 +169,10 @@ actor LogTruncation {
         if isHeld, !bound.isNearlyFull { await shard.releasePair() }
         let oldest = ([bound.own] + bound.others.values).map(\.aged).max() ?? .start
         let isTooYoung = wish != .look && !bound.isNearlyFull && oldest <= progress[index].cut
-        let hasExpired = progress[index].askedAt.map { now - $0 >= Self.wishMax } ?? false
-        if hasCut || isHeld || isTooYoung || hasExpired { progress[index].askedAt = nil }
+        let hasExpired = progress[index].askedAt.map { now - $0 >= exchange.keeping.wishMax } ?? false
+        // A wish yields one checkpoint, and the next cut needs two beyond the last one.
+        let lacksSecond = bound.isNearlyFull && bound.own.safePosition.map { $0 <= progress[index].cut } == true
+        if hasCut || isHeld || isTooYoung || hasExpired || lacksSecond { progress[index].askedAt = nil }
         // A node has seen that the log is old enough: checkpoints are verified in the next round.
         if wish == .look, !isHeld, !bound.isNearlyFull, oldest > progress[index].cut { progress[index].askedAt = now }
         let isWaiting = progress[index].askedAt != nil

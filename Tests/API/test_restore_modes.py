@@ -192,6 +192,25 @@ class DefaultFiles(ModeTest):
             self.expect_events(self.server, "ann")
         self.assertEqual(self.server.administer("POST /databases/accept-loss")["accepted"], [])
 
+    def test_another_installations_backup_is_refused(self) -> None:
+        (folder := self.folder / "other").mkdir()
+        self.server.stop(signal.SIGTERM)
+        with contextlib.closing(Restorable(folder)) as other:
+            other.more = {}
+            other.open()
+            other.stop(signal.SIGTERM)
+            for file in other.data(0).glob("*.sqlite*"):
+                file.unlink()
+            self.assertIn("another installation", self.restore("--databases-only", f"--set=data-dir={other.data(0)}", code=1))
+            self.assertEqual(list(other.data(0).glob("*.sqlite*")), [])
+
+    def test_a_wrong_directory_and_a_damaged_file_are_named(self) -> None:
+        self.assertIn("nowhere isn't a data directory", self.restore("--databases-only", "--set=data-dir=nowhere", code=1))
+        self.server.stop(signal.SIGTERM)
+        (file := self.server.data(0) / "control.sqlite").write_bytes(b"x" * 8192)
+        self.assertIn(str(file), self.restore("--databases-only", f"--set=data-dir={file.parent}", code=1))
+        self.assertIn(str(file), self.call("laureld", "--data-dir", file.parent, "--http", "127.0.0.1:0", code=1))
+
 
 class StandaloneDatabases(ModeTest):
     kind = Single

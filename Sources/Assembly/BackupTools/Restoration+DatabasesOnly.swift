@@ -17,7 +17,9 @@ extension Restoration {
             throw StartError("the backup is from \(manifest.source.name), but the settings are those of \(own)")
         }
         guard fillsControl || fillsHistory else {
-            throw StartError("--databases-only: the settings control and history name no database to restore")
+            let path = settings.dataDirectory
+            let hint = isCluster || DataDirectory.exists(at: path) ? "" : ", and \(path) isn't a data directory"
+            throw StartError("--databases-only: the settings control and history name no database to restore\(hint)")
         }
         if fillsControl, controlFiles.isEmpty {
             throw StartError("the backup has no control database: pass --without-control")
@@ -36,6 +38,7 @@ extension Restoration {
             closer.add { await saved.close() }
             let bytes = try dump?.encoded()
             if let bytes { try await saved.load(dump: bytes) }
+            try await requireOwnInstallation(in: saved)
             let control = try await emptyControl(for: saved, in: scratch, closing: &closer)
             // Locks the nodes out of the history, which they would begin anew once the control database is back.
             let history = try await beginHistory(for: saved, in: scratch)
@@ -55,6 +58,15 @@ extension Restoration {
             say("Restored the history as of \(moment). The nodes add later events from the log.")
         }
         say("Run laurel doctor. If it reports lost changes, repeat them, and then run laurel databases accept-loss.")
+    }
+
+    /// A standalone node would refuse another installation's databases, and they would be in the way of its own.
+    private func requireOwnInstallation(in saved: SQLControlStore) async throws {
+        let path = settings.dataDirectory
+        guard !isCluster, DataDirectory.exists(at: path), let backedUp = try await saved.installation(),
+            let own = try DataDirectory.knownDatabases(settings, in: path).installation, own != backedUp
+        else { return }
+        throw StartError("the backup belongs to another installation than \(path). Check its location and data-dir")
     }
 
     /// Nil if it isn't wanted, or already has the installation, as after an interrupted attempt.

@@ -24,7 +24,9 @@ extension DataDirectory {
     private var copyPath: String { path + "/control-copy.sqlite" }
 
     /// The control database's SQLite file, or nil for Postgres.
-    package func controlFile(_ settings: Settings) -> String? {
+    package func controlFile(_ settings: Settings) -> String? { Self.controlFile(settings, in: path) }
+
+    static func controlFile(_ settings: Settings, in path: String) -> String? {
         guard let url = settings.controlURL else { return path + "/control.sqlite" }
         return url.hasPrefix("sqlite:") ? String(url.dropFirst("sqlite:".count)) : nil
     }
@@ -104,18 +106,23 @@ extension DataDirectory {
         let identity = ControlGuard(installation: known.installation, revision: known.revision)
         let store: SQLControlStore
         do throws(SQLError) { store = .guarded(try await SQLiteDatabase.open(path: file), by: identity) } catch {
-            throw Self.failure(error.forCallers, identity)
+            throw Self.failure(error.forCallers, identity, file: file)
         }
         do throws(ControlError) { _ = try await store.installation() } catch {
             await store.close()
-            throw Self.failure(error, identity)
+            throw Self.failure(error, identity, file: file)
         }
         return NodeControl(store: store, identity: identity, known: known)
     }
 
-    private static func failure(_ error: ControlError, _ identity: ControlGuard) -> StartError {
+    private static func failure(_ error: ControlError, _ identity: ControlGuard, file: String? = nil) -> StartError {
         if identity.refusal != nil, let own = identity.installation { return loss(of: own, error.words) }
-        return StartError("the control database can't be opened: \(error.words)")
+        return unopened(error, file: file)
+    }
+
+    static func unopened(_ error: ControlError, file: String?) -> StartError {
+        let advice = file.map { ". If \($0) is damaged, move it away and run laurel restore --databases-only" }
+        return StartError("the control database can't be opened: \(error.words)\(advice ?? "")")
     }
 
     private static func loss(of installation: Int64, _ problem: String) -> StartError {

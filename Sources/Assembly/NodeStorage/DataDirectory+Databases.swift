@@ -15,13 +15,13 @@ extension DataDirectory {
     package static func openControlStore(_ settings: Settings, in path: String, migratesPostgres: Bool = true)
         async throws -> SQLControlStore
     {
+        let file = controlFile(settings, in: path)
         do {
-            let url = settings.controlURL ?? "sqlite:\(path)/control.sqlite"
-            if url.hasPrefix("sqlite:") { return try await .sqlite(path: String(url.dropFirst("sqlite:".count))) }
-            let configuration = try PostgresConfiguration(url: url)
+            if let file { return try await .sqlite(path: file) }
+            let configuration = try PostgresConfiguration(url: settings.controlURL ?? "")
             return migratesPostgres ? try await .postgres(configuration) : .unmigrated(configuration)
         } catch let error as ControlError {
-            throw StartError("the control database can't be opened: \(error.words)")
+            throw unopened(error, file: file)
         } catch let error as PostgresURLError {
             throw StartError("control: \(error)")
         }

@@ -15,14 +15,19 @@ package struct KnownDatabases: Codable, Equatable, Sendable {
 }
 
 extension DataDirectory {
-    private var knownDatabasesPath: String { path + "/databases.json" }
+    private static let knownDatabasesName = "/databases.json"
+
+    package func knownDatabases(_ settings: Settings) throws -> KnownDatabases {
+        try Self.knownDatabases(settings, in: path)
+    }
 
     /// Leaves out what no longer applies under these settings.
-    package func knownDatabases(_ settings: Settings) throws -> KnownDatabases {
-        var known = KnownDatabases(isPostgres: controlFile(settings) == nil, cluster: settings.cluster.name)
-        guard let text = try Self.read(knownDatabasesPath) else { return known }
+    package static func knownDatabases(_ settings: Settings, in path: String) throws -> KnownDatabases {
+        let file = path + knownDatabasesName
+        var known = KnownDatabases(isPostgres: controlFile(settings, in: path) == nil, cluster: settings.cluster.name)
+        guard let text = try read(file) else { return known }
         guard let stored = try? JSONDecoder().decode(KnownDatabases.self, from: Data(text.utf8)) else {
-            throw StartError("\(knownDatabasesPath) is damaged. Check the settings control and history, and delete it")
+            throw StartError("\(file) is damaged. Check the settings control and history, and delete it")
         }
         guard stored.cluster == known.cluster else { return known }
         known.historyRecords = stored.historyRecords
@@ -38,6 +43,6 @@ extension DataDirectory {
 
     /// Blocks.
     package func save(_ known: KnownDatabases) throws {
-        try Self.write(Array(try JSONEncoder().encode(known)), to: knownDatabasesPath, mode: 0o600)
+        try Self.write(Array(try JSONEncoder().encode(known)), to: path + Self.knownDatabasesName, mode: 0o600)
     }
 }

@@ -104,7 +104,9 @@ extension Problem {
         case .noRuns: self.init(.runsNotEnabled, "Add runs to the leaderboard's definition.")
         case .runRequired: self.init(.runRequired, "Start a run, and send its ticket as the score's run.")
         case .runInvalid:
-            self.init(.runInvalid, "The ticket is damaged, or is for another leaderboard, player, level or season.")
+            self.init(
+                .runInvalid, "The ticket is damaged or revoked, or is for another leaderboard, player, level or season."
+            )
         case .runExpired: self.init(.runExpired, "Start a new run.")
         case .runTooFast: self.init(.runTooFast, "The submitted time is longer than the ticket's age.")
         case .runUsed:

@@ -13,6 +13,7 @@ from movable_clock import MovableClock
 from players import SIGNER
 from stage import PATIENCE, PROGRAMS, Document, eventually, token
 from stage import run as execute
+from visitors import Visitor
 
 BOARD, PROJECT = "/v1/leaderboards/race", "/projects/default"
 ACCEPT = 200, '{"verdict":"accept"}'
@@ -245,6 +246,8 @@ class Push(test_mail.MailTest):
 
     def test_an_older_control_database_holds_runs_until_the_loss_is_accepted(self) -> None:
         path = self.subscribe("/deleted")["path"]
+        owner = self.administer("POST", "/tenants/default/members", email=test_mail.OWNER, role="owner")
+        secret = self.administer("POST", f"/members/{owner['id']}/tokens", name="test")["token"]
         self.running.close()
         saved = {file: file.read_bytes() for file in self.node.data.glob("control.sqlite*")}
         self.boot()
@@ -259,6 +262,15 @@ class Push(test_mail.MailTest):
         for _ in range(2):
             self.boot()
             self.assertFalse(self.verifier.called.wait(1.5))
+        visitor = Visitor(self.ports["admin"])
+        visitor.post("/sign-in", token=secret)
+        self.assertIn("The verifier is on hold", visitor.get("/p/default").text)
+        self.running.close()
+        clock = MovableClock(self.folder)
+        clock.set(1000)
+        self.boot("clock-confirm-seconds=0", **clock.environment)
+        self.assertIn("accept-loss", self.box.take(test_mail.OWNER, "waiting for a verifier").text)
+        self.assertFalse(self.verifier.called.is_set())
         self.ask("DELETE", path)
         self.subscribe()
         self.assertEqual(self.ask("POST", "/admin/v1/databases/accept-loss")["accepted"], ["older_control"])

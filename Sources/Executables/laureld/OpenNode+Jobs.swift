@@ -154,20 +154,19 @@ extension OpenNode {
     /// Each node does this for its own shards.
     var runSender: any Service {
         let (node, directory, actions, warnings) = (node, control.directory, actions, warnings)
+        let watch = control.watch
         return RunSender(
             sender, service: service, logger: context.logger,
-            backlogs: { [watch = control.watch] in
-                // An older database may name a verifier that was deleted because it can't be trusted.
-                if watch.hasLostChanges { return [] }
-                return await node.ownRunBacklogs().filter { directory.openProject($0.leaderboard.project) != nil }
-            },
+            backlogs: { await node.ownRunBacklogs().filter { directory.openProject($0.leaderboard.project) != nil } },
+            // An older database may name a verifier that was deleted because it can't be trusted.
+            isOnHold: { watch.hasLostChanges },
             decide: { run, verdict, key, endpoint in
                 guard let project = directory.openProject(key.project),
                     project.settings.endpoints.verifier(of: key.id)?.id == endpoint
                 else { throw ServiceError.unavailable("\(endpoint) is no longer the verifier", retryAfter: 1) }
                 try await actions.decidePendingRun(run, verdict, of: key, by: endpoint, in: project)
             },
-            warn: { try await warnings?.warn(of: $0, since: $1, verifier: $2) })
+            warn: { try await warnings?.warn(of: $0, since: $1, verifier: $2, isOnHold: watch.hasLostChanges) })
     }
 
     /// Nil without a mail server.

@@ -10,6 +10,8 @@ package enum VerifierStatus: Hashable, Sendable {
     case missing
     /// This installation is a restored copy, which calls nobody.
     case copy
+    /// The control database has lost changes, possibly the endpoint's deletion.
+    case onHold(EndpointID)
     case paused(EndpointID)
     /// The latest run failed. The reason is a sentence.
     case failing(EndpointID, reason: String)
@@ -23,6 +25,7 @@ extension Administration {
         let endpoints = try await project(id, call).settings.endpoints
         guard hasWebhooks, let endpoint = endpoints.verifier(of: leaderboard)?.id else { return .missing }
         if hooks.isCopy { return .copy }
+        if hooks.hasLostChanges() { return .onHold(endpoint) }
         let key = EndpointKey(project: id.text, id: endpoint.text)
         return try await asking { store in
             if try await store.standings(in: id.text)[key]?.pause != nil { return .paused(endpoint) }

@@ -12,10 +12,17 @@ struct Warning {
     /// The dashboard page to act on, relative to the project.
     let page: String
 
-    init(_ backlog: RunBacklog, since: Timestamp, verifier: WebhookEndpoint?, project: String) {
+    init(_ backlog: RunBacklog, since: Timestamp, verifier: WebhookEndpoint?, isOnHold: Bool, project: String) {
         let cause =
-            verifier.map { "Check that your verifier at \($0.shownURL) works and that its endpoint isn't paused." }
-            ?? "No webhook endpoint receives run.pending for it. Add one, or check the program that pulls your runs."
+            switch verifier {
+            case nil:
+                "No webhook endpoint receives run.pending for it. Add one, or check the program that pulls your runs."
+            case _ where isOnHold:
+                "The server has lost recent changes to settings, and sends no runs until its operator runs "
+                    + "laurel databases accept-loss. You can still post verdicts."
+            case let endpoint?:
+                "Check that your verifier at \(endpoint.shownURL) works and that its endpoint isn't paused."
+            }
         let runs = backlog.pendingCount == 1 ? "1 run" : "\(Numerals.number(backlog.pendingCount)) runs"
         subject = "Runs in \(project) are waiting for a verifier"
         text = """

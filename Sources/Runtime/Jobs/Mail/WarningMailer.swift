@@ -38,10 +38,12 @@ package struct WarningMailer: Sendable {
     }
 
     /// A project's incidents that begin on the same day share one mail, whichever nodes report them.
-    package func warn(of backlog: RunBacklog, since: Timestamp, verifier: WebhookEndpoint?) async throws {
+    package func warn(of backlog: RunBacklog, since: Timestamp, verifier: WebhookEndpoint?, isOnHold: Bool)
+        async throws
+    {
         let project = backlog.leaderboard.project
         try await send(id: "runs_\(project)_\(since.milliseconds / 86_400_000)", on: "runs", about: project) {
-            Warning(backlog, since: since, verifier: verifier, project: $1)
+            Warning(backlog, since: since, verifier: verifier, isOnHold: isOnHold, project: $1)
         }
     }
 

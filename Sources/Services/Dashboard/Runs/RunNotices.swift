@@ -22,6 +22,9 @@ struct VerifierTrouble {
             title = "No verifier is connected"
             advice = "Add an endpoint for run.pending, unless your server fetches runs itself."
         case .copy: (title, advice) = ("The verifier is off", "This server is a copy, so it sends no webhooks.")
+        case .onHold(let id):
+            (title, endpoint) = ("The verifier is on hold", id)
+            advice = "The server has lost recent changes to settings. Its operator must accept that loss first."
         case .paused(let id): (title, advice, endpoint) = ("The verifier is paused", "Resume its endpoint.", id)
         case .failing(let id, let reason):
             (title, advice, endpoint) = ("The verifier is down", "Last error: \(reason)", id)

@@ -63,6 +63,7 @@ package actor RunSender: Service {
     private let sender: WebhookSender?
     private let courier: RunCourier?
     private let backlogs: @Sendable () async -> [RunBacklog]
+    private let isOnHold: @Sendable () -> Bool
     private let warn: Warn
     private let clock = SystemClock()
     private let bulkhead: Bulkhead
@@ -77,12 +78,15 @@ package actor RunSender: Service {
     private var untrimmed: Set<EndpointKey> = []
     private var trimmedAt = Duration.zero
 
-    /// - Parameter sender: nil without a history, which leaves only the warnings
+    /// - Parameters:
+    ///   - sender: nil without a history, which leaves only the warnings
+    ///   - isOnHold: whether all endpoints count as paused
     package init(
         _ sender: WebhookSender?, service: any LeaderboardService, logger: Logger,
-        backlogs: @escaping @Sendable () async -> [RunBacklog], decide: @escaping Decide, warn: @escaping Warn
+        backlogs: @escaping @Sendable () async -> [RunBacklog], isOnHold: @escaping @Sendable () -> Bool,
+        decide: @escaping Decide, warn: @escaping Warn
     ) {
-        (self.sender, self.backlogs, self.warn) = (sender, backlogs, warn)
+        (self.sender, self.backlogs, self.isOnHold, self.warn) = (sender, backlogs, isOnHold, warn)
         courier = sender.map {
             RunCourier(service: service, messenger: $0.messenger, decide: decide, clock: SystemClock())
         }
@@ -155,7 +159,7 @@ package actor RunSender: Service {
 
     /// The endpoint, unless it is paused or that isn't known yet.
     private func verifier(of board: Board, _ key: LeaderboardKey, in game: Game) -> WebhookEndpoint? {
-        guard let endpoint = board.endpoint, let standings = game.standings else { return nil }
+        guard let endpoint = board.endpoint, let standings = game.standings, !isOnHold() else { return nil }
         return standings[EndpointKey(project: key.project, id: endpoint.id.text)]?.pause == nil ? endpoint : nil
     }
 

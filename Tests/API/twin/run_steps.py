@@ -208,8 +208,8 @@ class RunSteps(GuestSteps):
     def compare(self, request: str, response: Document, expected: Document, body: object = None) -> None:
         """Also learns the ID of a pending run, which must not change afterwards."""
         super().compare(request, response, expected, body)
-        if expected.get("pending") and isinstance(body, dict):
-            for run in self.boards[body["leaderboard"]].runs:
+        if expected.get("pending") and isinstance(body, dict) and isinstance(board := self.boards[body["leaderboard"]], RunBoard):
+            for run in board.runs:
                 if run.score.body["metadata"] == body["metadata"]:
                     self.compare(request, response, {"run": run.id or response["run"]}, body)
                     run.id = response["run"]

@@ -72,6 +72,17 @@ struct RocksDBFullDiskTests {
         try disk.empty()
         try open(disk, freeBytesMin: 0).close()
     }
+
+    @Test(.enabled(if: TinyDisk.isAvailable, "needs the right to mount a file system"))
+    func `A store opens when the free space is about as much as RocksDB would preallocate`() throws {
+        let disk = try TinyDisk(megabytes: 8)
+        for spare in stride(from: 4032, through: 4160, by: 4) {
+            try open(disk, freeBytesMin: 0).close()
+            try disk.fill(sparing: spare * Self.kibibyte)
+            try open(disk, freeBytesMin: 0).close()
+            try disk.empty()
+        }
+    }
 }
 
 /// A file system of a few megabytes in memory, which is removed after the test.

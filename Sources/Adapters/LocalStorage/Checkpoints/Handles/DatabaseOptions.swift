@@ -20,6 +20,7 @@ import StoragePorts
         silenceInfoLog()
         neverStall()
         try dropUnflushedOnClose()
+        try neverPreallocate()
     }
 
     deinit { unsafe rocksdb_options_destroy(handle) }
@@ -109,10 +110,15 @@ import StoragePorts
     }
 
     /// If there is something in the memtable when closing, it is a batch whose commit failed, and it must not reappear.
-    /// The C API has no function for this option, so it is set by name.
     private borrowing func dropUnflushedOnClose() throws(CheckpointStoreError) {
-        try unsafe rocksDB("setting options") {
-            unsafe rocksdb_get_options_from_string(handle, "avoid_flush_during_shutdown=true", handle, $0)
-        }
+        try set("avoid_flush_during_shutdown=true")
+    }
+
+    /// The 4 MiB for a new manifest could take the space that `DiskSpace.neededToOpen` has ensured for the headings.
+    private borrowing func neverPreallocate() throws(CheckpointStoreError) { try set("allow_fallocate=false") }
+
+    /// For options that have no function in the C API.
+    private borrowing func set(_ assignment: String) throws(CheckpointStoreError) {
+        try unsafe rocksDB("setting options") { unsafe rocksdb_get_options_from_string(handle, assignment, handle, $0) }
     }
 }

@@ -279,7 +279,7 @@ let tests: [Target] = [
         "Tests/NodeRuntimeTests", "AccessSupport", "AsyncIO", "BackupStorage", "ClusterTopology", "ControlPlane",
         "EventHistories", "Events", "Histories", "InMemoryPorts", "Leaderboards", "Logging", "LoggingSupport",
         "NIOCore", "NIOPosix", "NodeCalls", "NodeLink", "NodeRuntime", "RedisFrontend", "RedisProtocol", "Routing",
-        "ServiceLifecycle", "ShardEngine", "ShardModel", "Sockets", "StoragePorts", "TestSupport"),
+        "ServiceLifecycle", "ShardEngine", "ShardModel", "Sockets", "StoragePorts", "Telemetry", "TestSupport"),
     target("Tests/PagePartsTests", "Leaderboards", "PageParts"),
     target("Tests/PublicPagesTests", "PublicPages", "TestSupport"),
     target("Tests/RandomnessTests", "Randomness"),

@@ -50,6 +50,8 @@ struct SignalTests {
         #expect(queue.take(atMost: .max) == Array(0..<SignalQueue<Int>.countMax))
         let found = [(3, 0), (3, 9000), (4, 9000)].map { operations.context(ofOperation: $0, record: $1, shard: 1) }
         #expect(found == [nil, parent, nil])
+        operations.forget(parent, ofRecord: 9000, shard: 1)
+        #expect(operations.context(ofOperation: 3, record: 9000, shard: 1) == nil)
     }
 
     @Test("Durations of many tasks add up, a bound belongs to its bucket, and a label stays one")

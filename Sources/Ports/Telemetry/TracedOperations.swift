@@ -17,6 +17,15 @@ package final class TracedOperations: Sendable {
         }
     }
 
+    /// For a record that wasn't logged, since another one gets its number.
+    package func forget(_ context: TraceContext, ofRecord record: UInt64, shard: UInt16) {
+        let key: SIMD2 = [UInt64(shard), record]
+        records.withLock { records in
+            records.new[key]?.removeAll { $0.context == context }
+            records.old[key]?.removeAll { $0.context == context }
+        }
+    }
+
     package func context(ofOperation operation: Int, record: UInt64, shard: UInt16) -> TraceContext? {
         let key: SIMD2 = [UInt64(shard), record]
         return records.withLock { ($0.new[key] ?? []) + ($0.old[key] ?? []) }.first { $0.operations ~= operation }?

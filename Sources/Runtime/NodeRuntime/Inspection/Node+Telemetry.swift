@@ -63,13 +63,16 @@ extension ShardActor {
         // Those of the queue count from the start of the process, whose first record follows a claim.
         let claimCount: UInt64 = tail.isClaimed || environment.ownership != nil ? 0 : 1
         let record = tail.number + claimCount + max(number, commits.durable) - commits.durable
+        // Before the append, since another node may read the record and send its webhooks before this task resumes.
+        let traces = operations.isEmpty ? nil : Tracer.shared?.operations
+        traces?.note(operations, ofRecord: record, shard: id.number, in: span.context)
         var hasFailed = true
-        defer { span.finish([Attribute("laurel.shard", Int(id.number))], hasFailed: hasFailed) }
+        defer {
+            if hasFailed { traces?.forget(span.context, ofRecord: record, shard: id.number) }
+            span.finish([Attribute("laurel.shard", Int(id.number))], hasFailed: hasFailed)
+        }
         let position = try await durable(number)
         hasFailed = false
-        if !operations.isEmpty {
-            Tracer.shared?.operations.note(operations, ofRecord: record, shard: id.number, in: span.context)
-        }
         return position
     }
 }

@@ -116,8 +116,13 @@ extension RealClusters {
                     "webhooks", "create", "--project", "default", "--url", collector.url + "/hook", "--type",
                     "leader.changed"
                 ).code == 0)
-            try eventually("the cluster is at rest", isCostly: true) {
-                try laurel("cluster", "status").code == 0 ? () : nil
+            // A cluster is healthy while shards move, but a trace stays with the former owner.
+            try eventually("the cluster is at rest", isCostly: true) { () -> Void? in
+                let outcome = try laurel("cluster", "status", "--json")
+                guard outcome.code == 0 else { return nil }
+                let status = try outcome.json()
+                let ownerCount = (status["nodes"] as? [[String: Any]])?.count { $0["owned"] as? Int ?? 0 > 0 }
+                return ownerCount == 2 && (status["moves"] as? [Any])?.isEmpty == true ? () : nil
             }
             // Each leaderboard through both nodes.
             for number in 0..<8 {

@@ -19,10 +19,11 @@ class RunResults(BoardTest):
         self.create(board, now="2031-03-03T12:00:00Z", **game | definition)
 
     def finish(self, user: str, score: int, **more: Any) -> str:
-        """With a ticket, a key's score is treated as a player's. Returns the run's ID, if it has made one."""
+        """With a ticket, a key's score is treated as a player's. Returns the run's ID."""
         ticket = self.do("POST /runs", {"user": user, **more})
         self.assertNotIn("code", self.submit(self.board, user, score, run=ticket["ticket"], **more))
-        return next((run["id"] for run in self.do("GET /runs", user=user)["runs"] if run["seed"] == ticket["seed"]), "")
+        (run,) = (run for run in self.do("GET /runs", user=user)["runs"] if run["seed"] == ticket["seed"])
+        return str(run["id"])
 
     def state(self, run: str) -> str:
         answer = self.node.on(self.board, f"GET /runs/{run}")

@@ -20,7 +20,7 @@ build := .ci/retry swift build
 # Programs as people run them: their debug information is beside them. Measurements use those in .build-release/release.
 bin := .build-release/bin
 steps := .build-release/steps
-python := PYTHONPATH=Tests/API:Tests/SDKs:cluster /usr/bin/python3 -B
+python := Tests/Harness/python
 twin := TMPDIR=$${TMPDIR:-/dev/shm} $(python) -m twin
 # The release whose nodes run beside this version's during an upgrade.
 LAST_RELEASE := 0976356f

@@ -21,8 +21,9 @@ from typing import Self
 from urllib.parse import quote, urlencode
 from xml.etree import ElementTree
 
+from laureld import REPOSITORY
 from ports import free_port
-from stage import PATIENCE, REPOSITORY, eventually
+from waiting import PATIENCE, eventually
 
 KEY_ID, SECRET = "laurel-test", "a/secret+of-the-tests"
 Fault = str | float | tuple[int, str] | None

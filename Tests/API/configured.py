@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from laureld import SMALL_SEGMENTS, Laureld, on_free_ports
-from stage import PATIENCE
+from waiting import PATIENCE
 
 
 class ConfiguredTest(unittest.TestCase):

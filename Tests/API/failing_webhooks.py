@@ -5,9 +5,9 @@ import http.client
 import http.server
 import threading
 
-from laureld import PATIENCE, Laureld
+from laureld import Laureld
 from ports import free_port
-from stage import eventually
+from waiting import PATIENCE, eventually
 
 
 class Receiver(http.server.BaseHTTPRequestHandler):

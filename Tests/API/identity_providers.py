@@ -9,7 +9,7 @@ import time
 from pathlib import Path
 from urllib.parse import parse_qsl
 
-from stage import Document
+from laureld import Document
 
 UNITY_PROJECT = "5f0c7a52-3d1e-4b8a-9c47-0e6d2b91a3f8"
 # For each preset: what a tenant enters, and the claims of the provider's tokens.

@@ -7,10 +7,11 @@ import time
 from collections import Counter
 from pathlib import Path
 
+from laureld import Document
 from ports import free_ports
-from stage import PATIENCE, Document, eventually
 from twin.client import Client
 from twin.servers import Cluster
+from waiting import PATIENCE, eventually
 
 
 class MeteredCluster(Cluster):

@@ -11,7 +11,8 @@ import threading
 from typing import Any, NamedTuple
 
 from aiosmtpd.smtp import SMTP, AuthResult, Envelope, LoginPassword, Session
-from stage import PATIENCE, run
+from processes import run
+from waiting import PATIENCE
 
 logging.getLogger("mail.log").disabled = True
 USER, PASSWORD = "laurel@example.com", "p@ss:w/rd %41"

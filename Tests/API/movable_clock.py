@@ -3,7 +3,8 @@
 import struct
 from pathlib import Path
 
-from stage import REPOSITORY, run
+from laureld import REPOSITORY
+from processes import run
 
 DAY = 86_400
 

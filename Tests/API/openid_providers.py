@@ -15,7 +15,8 @@ from urllib.parse import parse_qsl, urlencode
 from wsgiref.simple_server import make_server
 
 from identity_providers import SigningKey
-from stage import PATIENCE, Document
+from laureld import Document
+from waiting import PATIENCE
 
 CLIENT_ID = "laurel-dashboard"
 CLIENT_SECRET = "needs:form+encoding %41~"

@@ -7,8 +7,9 @@ import re
 import threading
 from functools import cache
 
+from laureld import Document
 from playwright.sync_api import Page
-from stage import Document, eventually
+from waiting import eventually
 
 
 class BlankPage(http.server.BaseHTTPRequestHandler):

@@ -2,8 +2,10 @@
 
 import base64
 
+from laureld import Document
+from player_tokens import SECRET, token
 from restartable import NodeTest
-from stage import SECRET, Document, eventually, token
+from waiting import eventually
 
 SIGNER = {"id": "k", "algorithm": "HS256", "material": base64.b64encode(SECRET.encode()).decode()}
 

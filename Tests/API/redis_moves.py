@@ -7,8 +7,11 @@ from pathlib import Path
 from typing import Any
 
 import redis
+from laureld import PROGRAMS, REPOSITORY
 from ports import free_port
-from stage import PATIENCE, PROGRAMS, REPOSITORY, Child, Stage
+from processes import Child
+from stage import Stage
+from waiting import PATIENCE
 
 PASSWORD = "word"
 VALKEY = REPOSITORY / ".build-valkey/valkey-server"

@@ -8,10 +8,12 @@ import uuid
 from pathlib import Path
 from typing import Any
 
+from laureld import Document
 from ports import free_port, free_ports
-from stage import Child, Document, eventually
+from processes import Child
 from sweep.clients import RedisClient
 from twin.servers import Standalone
+from waiting import eventually
 
 
 class Session(RedisClient):

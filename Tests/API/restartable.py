@@ -10,8 +10,8 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import urlencode
 
-from laureld import SMALL_SEGMENTS, Laureld, on_free_ports
-from stage import PATIENCE, Document, eventually
+from laureld import SMALL_SEGMENTS, Document, Laureld, on_free_ports
+from waiting import PATIENCE, eventually
 
 JSON = "application/json"
 DAY: Document = {"window": "day", "season": "2031-03-03"}

@@ -7,7 +7,9 @@ import struct
 from typing import NamedTuple
 
 from configured import ConfiguredTest
-from stage import PATIENCE, SUM, run
+from processes import run
+from stage import SUM
+from waiting import PATIENCE
 
 DATA, HEADERS, RESET, SETTINGS, PING, GOAWAY, WINDOW_UPDATE, CONTINUATION = 0, 1, 3, 4, 6, 7, 8, 9
 END_STREAM, ACK, END_HEADERS = 1, 1, 4

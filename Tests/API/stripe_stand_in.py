@@ -14,7 +14,8 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any, NamedTuple, Self
 from urllib.parse import parse_qsl, urlsplit
 
-from stage import PATIENCE, Document
+from laureld import Document
+from waiting import PATIENCE
 
 SECRET_KEY, WEBHOOK_SECRET, DAY = "sk_test_example", "whsec_example", 86400
 

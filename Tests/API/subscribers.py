@@ -9,9 +9,11 @@ from pathlib import Path
 from typing import Any
 
 from configured import ConfiguredTest
-from stage import PROGRAMS, REPOSITORY, eventually, run
+from laureld import PROGRAMS, REPOSITORY
+from processes import run
 from sweep.clients import HTTPClient, Response
 from visitors import Visitor
+from waiting import eventually
 
 OWNER, SUBSCRIPTION, PAGE = "owner@example.com", "/tenants/acme/subscription", "/p/rally/plan/change"
 

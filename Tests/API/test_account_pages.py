@@ -11,7 +11,7 @@ import time
 from configured import ConfiguredTest
 from described.values import ODD_TEXTS
 from mailboxes import MailServer
-from stage import run
+from processes import run
 from sweep.clients import Response
 from sweep.html_forms import Form, Page
 from visitors import Visitor

@@ -5,8 +5,9 @@ import socket
 import subprocess
 
 from configured import ConfiguredTest
-from stage import PATIENCE, PROGRAMS, eventually
+from laureld import PROGRAMS
 from visitors import Visitor
+from waiting import PATIENCE, eventually
 
 PASSWORD = "gravel otter lantern plum"
 

@@ -10,13 +10,16 @@ from pathlib import Path
 from typing import Any
 
 import redis
+from laureld import PROGRAMS, Document
 from ports import free_port
-from stage import PATIENCE, PROGRAMS, SUM, Document, eventually, run
+from processes import run
+from stage import SUM
 from sweep.clients import HTTPClient
 from sweep.html_forms import Form, Page, link
 from twin.client import Client
 from twin.servers import Cluster, Standalone
 from twin.sorted_sets import SetHistory
+from waiting import PATIENCE, eventually
 
 HIDE: Document = {"rule": "beyond", "score": 100, "then": "hide"}
 

@@ -8,9 +8,10 @@ import unittest
 from pathlib import Path
 
 from filling import submit
-from stage import PATIENCE, PROGRAMS, Document, eventually
+from laureld import PROGRAMS, Document
 from twin.client import Client
 from twin.servers import Cluster
+from waiting import PATIENCE, eventually
 
 
 class VariedCluster(Cluster):

@@ -8,12 +8,13 @@ import time
 from collections.abc import Callable, Iterator
 
 from described.messages import Request
+from player_tokens import SECRET
 from players import SIGNER
-from stage import SECRET, eventually
 from sweep.clients import HTTPClient, RedisClient, Response, bearer
 from sweep.html_forms import link
 from test_account_pages import FACTOR, OWNER, PASSWORD, AccountPagesTest, find, shown, totp
 from test_single_sign_on import StandInTest
+from waiting import eventually
 
 TOP = "/v1/leaderboards/race/top"
 

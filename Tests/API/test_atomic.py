@@ -8,8 +8,10 @@ from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 from datetime import date, timedelta
 
+from laureld import Document
 from restartable import NodeTest
-from stage import PATIENCE, SUM, Document, eventually
+from stage import SUM
+from waiting import PATIENCE, eventually
 
 BANKS = [f"bank-{number}" for number in range(6)]
 USERS = ["ann", "bob", "cid"]

@@ -13,10 +13,13 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import urlencode
 
+from laureld import PROGRAMS, Document
+from player_tokens import SECRET, token
+from processes import run
 from restartable import NodeTest
-from stage import PATIENCE, PROGRAMS, SECRET, Document, eventually, run, token
 from twin.client import Client
 from twin.servers import Cluster
+from waiting import PATIENCE, eventually
 
 MIB = 1 << 20
 DAILY: Document = {"now": "2031-03-03T12:00:00Z", "windows": [{"name": "day", "every": "day"}]}

@@ -3,9 +3,10 @@
 import contextlib
 import sqlite3
 
-from stage import Stage, eventually
+from stage import Stage
 from sweep.html_forms import Form
 from sweep.listeners import Listeners
+from waiting import eventually
 
 RACE = "/v1/leaderboards/race"
 MODERATION = [

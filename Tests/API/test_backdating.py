@@ -6,8 +6,9 @@ import json
 import subprocess
 from datetime import date, timedelta
 
+from laureld import PROGRAMS, Document
 from players import PlayerTest, player
-from stage import PATIENCE, PROGRAMS, Document, eventually
+from waiting import PATIENCE, eventually
 
 WEEKS: Document = {"now": "2031-03-05T12:00:00Z", "windows": [{"name": "week", "every": "week"}], "rewards": [{"name": "gold", "rank": 1}]}
 LAST_WEEK, LONG_AGO = "2031-03-02T12:00:00Z", "2019-05-01T00:00:00Z"

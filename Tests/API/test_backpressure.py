@@ -9,9 +9,13 @@ from urllib.parse import urlencode
 
 import redis
 from configured import ConfiguredTest
+from laureld import PROGRAMS
+from player_tokens import token
 from players import SIGNER
-from stage import PATIENCE, PROGRAMS, SUM, eventually, run, token
+from processes import run
+from stage import SUM
 from test_history_storage import WithPostgres
+from waiting import PATIENCE, eventually
 
 PROJECT = "/admin/v1/projects/default"
 SCORE = {"leaderboard": "xp", "user": "ann", "score": 1}

@@ -15,8 +15,9 @@ from pathlib import Path
 from unittest import mock
 
 from buckets import Fault, FaultyProxy, S3Server, error
-from stage import PATIENCE, PROGRAMS, eventually
+from laureld import PROGRAMS
 from test_shipping import Shipping, header, stored_kinds
+from waiting import PATIENCE, eventually
 
 DENIED = error(403, "AccessDenied")
 

@@ -9,8 +9,10 @@ import tempfile
 from collections.abc import Iterator
 from pathlib import Path
 
+from laureld import PROGRAMS
+from processes import Child, run
 from restartable import NodeTest
-from stage import PATIENCE, PROGRAMS, Child, eventually, run
+from waiting import PATIENCE, eventually
 
 
 def listed(backup: Path) -> list[Path]:

@@ -7,9 +7,11 @@ import re
 import shutil
 
 from guests import SIGN_IN, id_token
+from laureld import PROGRAMS, Document
 from players import PlayerTest, player
-from stage import PATIENCE, PROGRAMS, Document, eventually, run
+from processes import run
 from visitors import Visitor
+from waiting import PATIENCE, eventually
 
 BLOCKED = "player_blocked"
 

@@ -12,7 +12,9 @@ from urllib.parse import parse_qsl, urlsplit
 
 from buckets import KEY_ID, SECRET, Fault, FaultyProxy, S3Server, error
 from configured import ConfiguredTest
-from stage import PATIENCE, PROGRAMS, eventually, run
+from laureld import PROGRAMS
+from processes import run
+from waiting import PATIENCE, eventually
 
 NO_KEYS = {"AWS_ACCESS_KEY_ID": "", "AWS_SECRET_ACCESS_KEY": ""}
 

@@ -11,10 +11,12 @@ import tempfile
 import unittest
 from pathlib import Path
 
+from laureld import Document
 from ports import free_port
-from stage import PATIENCE, Document, eventually, run
+from processes import run
 from twin.client import Client
 from twin.servers import Cluster, Standalone
+from waiting import PATIENCE, eventually
 
 OWNER = "postgres" if os.getuid() == 0 else None
 

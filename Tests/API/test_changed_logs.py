@@ -7,10 +7,12 @@ import tempfile
 import unittest
 from pathlib import Path
 
+from laureld import Document
 from log_traffic import MeteredCluster
-from stage import PATIENCE, Document, eventually, run
+from processes import run
 from twin.client import Client
 from twin.servers import Standalone, probe
+from waiting import PATIENCE, eventually
 
 SCORE = {"leaderboard": "race", "user": "ann", "score": 1}
 

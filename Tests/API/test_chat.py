@@ -12,8 +12,8 @@ from functools import partial
 from typing import Any
 
 import test_display
-from stage import eventually
 from test_display import BOARD, GUEST, HARBOUR, HOME, MONA
+from waiting import eventually
 
 ENDPOINTS = "/admin/v1/projects/default/endpoints"
 PATHS = {"discord": "/api/webhooks/123/t0ken", "slack": "/services/T1/B1/t0ken"}

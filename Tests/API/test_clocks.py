@@ -6,9 +6,12 @@ from datetime import UTC, datetime
 from typing import Any
 
 from configured import ConfiguredTest
+from laureld import PROGRAMS
 from movable_clock import DAY, MovableClock
+from player_tokens import token
 from players import SIGNER
-from stage import PROGRAMS, eventually, run, token
+from processes import run
+from waiting import eventually
 
 RACE = "/v1/leaderboards/race"
 UNCONFIRMED = "The clock is 10 days ahead of the last trusted time"

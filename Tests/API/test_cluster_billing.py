@@ -6,7 +6,8 @@ import time
 from datetime import datetime
 from functools import partial
 
-from stage import REPOSITORY, run
+from laureld import REPOSITORY
+from processes import run
 from stripe_stand_in import Handler, StripeStandIn
 from test_jobs import ClusterTest, Sending, slowly
 

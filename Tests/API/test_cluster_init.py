@@ -8,7 +8,8 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from stage import PROGRAMS, REPOSITORY, run
+from laureld import PROGRAMS, REPOSITORY
+from processes import run
 
 HOSTS = ["127.0.0.2", "127.0.0.3", "127.0.0.4"]
 DATABASE = "--postgres=postgres://laurel@127.0.0.1/laurel"

@@ -16,10 +16,12 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any
 
+from laureld import Document
+from player_tokens import SIGNING_KEYS, token
 from ports import free_ports
-from stage import PATIENCE, SIGNING_KEYS, Document, eventually, token
 from twin.client import Client
 from twin.servers import Cluster
+from waiting import PATIENCE, eventually
 
 NODES = range(3)
 TOP = "/v1/leaderboards/race/top"

@@ -5,8 +5,9 @@ import os
 import shlex
 import subprocess
 
+from laureld import PROGRAMS, Document
 from restartable import NodeTest
-from stage import PATIENCE, PROGRAMS, Document
+from waiting import PATIENCE
 
 CUP = {
     "id": "cup", "columns": [{"type": "integer"}], "windows": [{"name": "day", "every": "day"}], "dimensions": ["clan"],

@@ -5,7 +5,7 @@ import socket
 import time
 
 from configured import ConfiguredTest
-from stage import PATIENCE
+from waiting import PATIENCE
 
 PATHS = {"http": "/v1/leaderboards", "admin": "/admin/v1/tenants", "telemetry": "/metrics"}
 

@@ -2,8 +2,10 @@
 
 from typing import Any
 
+from laureld import Document
 from restartable import NodeTest
-from stage import SUM, Document, eventually
+from stage import SUM
+from waiting import eventually
 
 DAYS: Document = {"now": "2031-03-03T12:00:00Z", "windows": [{"name": "day", "every": "day"}]}
 FIRST_DAY: dict[str, Any] = {"window": "day", "season": "2031-03-03"}

@@ -5,8 +5,9 @@ import pty
 import random
 import subprocess
 
+from laureld import PROGRAMS
 from redis_moves import DEADLINE, PASSWORD, VALKEY, Move, contents, state
-from stage import PATIENCE, PROGRAMS, eventually
+from waiting import PATIENCE, eventually
 
 HOUR_MILLISECONDS = 3_600_000
 

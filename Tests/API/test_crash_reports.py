@@ -11,8 +11,12 @@ import urllib.parse
 from pathlib import Path
 
 from configured import ConfiguredTest
+from laureld import BACKTRACES
+from player_tokens import SIGNING_KEYS, token
+from processes import run
 from secure import DATA, END_STREAM, Frame, SecureTest
-from stage import BACKTRACES, PATIENCE, SIGNING_KEYS, SUM, eventually, run, token
+from stage import SUM
+from waiting import PATIENCE, eventually
 
 UPDATE = "/v1/scores/update"
 FORM, LINES = "application/x-www-form-urlencoded", "application/x-ndjson"

@@ -4,9 +4,11 @@ import contextlib
 import random
 import re
 
+from laureld import PROGRAMS
+from processes import run
 from redis_sessions import Session, SessionTest
-from stage import PROGRAMS, eventually, run
 from twin.client import Client
+from waiting import eventually
 
 # @ is a random key, and # a random database.
 COMMANDS = """SELECT #|SELECT #|SELECT #|ZADD @ # m#|ZADD @ # m#|ZINCRBY @ 1 m#|SET @ #|INCR @|HSET @ f #|SADD @ #|MSET @ 1 @ 2|GET @|

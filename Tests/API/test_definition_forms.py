@@ -3,7 +3,8 @@
 import html
 import re
 
-from stage import Document, Stage
+from laureld import Document
+from stage import Stage
 from sweep.clients import Response
 from sweep.html_forms import Form, Page, link
 from sweep.listeners import Listeners

@@ -8,10 +8,12 @@ import subprocess
 from decimal import ROUND_HALF_UP, Decimal
 
 import redis
+from laureld import PROGRAMS, Document
 from restartable import NodeTest
-from stage import PATIENCE, PROGRAMS, Document, Stage
+from stage import Stage
 from sweep.html_forms import Form, Page
 from sweep.listeners import Listeners
+from waiting import PATIENCE
 
 DAY = [{"name": "day", "every": "day"}]
 CENTS = [{"operator": "sum", "decimals": 2}]

@@ -15,7 +15,8 @@ from described.messages import Answer
 from described.requests import Manner, Requests
 from described.values import Values
 from described.world import World
-from stage import Document, Stage
+from laureld import Document
+from stage import Stage
 
 FIRST_SEED, LAST_SEED = map(int, os.environ.get("DESCRIPTION_SEEDS", "1-10").split("-"))
 MANNERS = [Manner.VALID] * 3 + [Manner.BORDERLINE] * 3 + [Manner.WRONG] * 2

@@ -4,7 +4,7 @@ import http.server
 import threading
 
 from configured import ConfiguredTest
-from stage import eventually
+from waiting import eventually
 
 
 class Destinations(ConfiguredTest):

@@ -8,7 +8,8 @@ import threading
 
 from configured import ConfiguredTest
 from failing_webhooks import FailingWebhooks
-from stage import PATIENCE, PROGRAMS, Document, eventually
+from laureld import PROGRAMS, Document
+from waiting import PATIENCE, eventually
 
 
 def doctor(port: int, token: str, *arguments: str) -> tuple[int, str]:

@@ -5,7 +5,11 @@ import contextlib
 import http.client
 import json
 
-from stage import PATIENCE, PROGRAMS, SUM, Document, Stage, eventually, run, token
+from laureld import PROGRAMS, Document
+from player_tokens import token
+from processes import run
+from stage import SUM, Stage
+from waiting import PATIENCE, eventually
 
 TRACK: Document = {"name": "track", "of": "run"}
 

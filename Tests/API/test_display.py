@@ -12,8 +12,9 @@ from typing import Any
 
 from configured import ConfiguredTest
 from guests import SIGN_IN, id_token
-from stage import PATIENCE, PROGRAMS, REPOSITORY, eventually
+from laureld import PROGRAMS, REPOSITORY
 from sweep.html_forms import Form, Page, link
+from waiting import PATIENCE, eventually
 
 LAP = {"type": "integer", "order": "asc", "format": "duration_ms"}
 HARBOUR = {"id": "harbour", "title": "Harbour <GP>", "columns": [LAP], "windows": [{"name": "weekly", "every": "week"}]}

@@ -14,9 +14,11 @@ from collections.abc import Callable
 from pathlib import Path
 
 from buckets import environment_for
+from laureld import PROGRAMS, REPOSITORY
 from ports import free_port, free_ports
-from stage import PATIENCE, PROGRAMS, REPOSITORY, eventually, run
+from processes import run
 from twin.servers import Cluster, probe
+from waiting import PATIENCE, eventually
 
 
 class Doctor(unittest.TestCase):

@@ -8,8 +8,8 @@ from concurrent.futures import ThreadPoolExecutor
 import test_guests
 from guests import SIGN_IN, id_token
 from players import PlayerTest
-from stage import PATIENCE, eventually
 from test_guests import UPDATE, WEEKLY, post
+from waiting import PATIENCE, eventually
 
 
 class Fences(PlayerTest):

@@ -4,8 +4,9 @@ import contextlib
 import http.client
 import json
 
+from laureld import Document
 from restartable import NodeTest
-from stage import PATIENCE, Document
+from waiting import PATIENCE
 
 NDJSON = "application/x-ndjson"
 

@@ -13,7 +13,9 @@ from typing import Any
 from unittest import mock
 
 import openpyxl
-from stage import PATIENCE, PROGRAMS, Stage
+from laureld import PROGRAMS
+from stage import Stage
+from waiting import PATIENCE
 
 ANN, BOB = {"name": "ann", "score": 9}, {"name": "bob", "score": 5}
 BOTH = {"ann": 9, "bob": 5}

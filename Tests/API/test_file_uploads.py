@@ -7,10 +7,10 @@ import json
 import re
 import zipfile
 
-from stage import eventually
 from sweep.html_forms import Form, Page, link
 from test_display import HOME, LAP, DisplayTest
 from test_imports import CLEAN, RECORDS, REFUSED, ROWS, SHEET, workbook
+from waiting import eventually
 
 FOREIGN = "Spieler;Punkte;Datum\nZoë;1.234;01/02/2024 12:00".encode("cp1252")
 

@@ -1,7 +1,9 @@
 """Only a moderator changes the group ranking of a season that has ended."""
 
+from laureld import Document
 from restartable import NodeTest
-from stage import SUM, Document, eventually
+from stage import SUM
+from waiting import eventually
 
 RESULT = [("owls", 75), ("bees", 60)]
 

@@ -8,9 +8,11 @@ import threading
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 
+from laureld import REPOSITORY
 from ports import free_port
+from processes import Child, run
 from redis_moves import DEADLINE, PASSWORD, VALKEY, Follower, Move
-from stage import PATIENCE, REPOSITORY, Child, eventually, run
+from waiting import PATIENCE, eventually
 
 MEMBER = b'\xff" \\\a\b\t\r\n%d'
 SCRIPT = "redis.call('ZINCRBY',KEYS[1],0.1,ARGV[1]);redis.call('ZPOPMIN',KEYS[1])"

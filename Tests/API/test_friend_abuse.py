@@ -3,8 +3,9 @@
 from concurrent.futures import ThreadPoolExecutor
 
 from guests import SIGN_IN, id_token
+from laureld import Document
 from players import PlayerTest, player
-from stage import Document, eventually
+from waiting import eventually
 
 
 class FriendAbuse(PlayerTest):

@@ -5,8 +5,10 @@ import random
 from concurrent.futures import ThreadPoolExecutor
 
 from guests import SIGN_IN, id_token
+from laureld import PROGRAMS, Document
 from players import PlayerTest, player
-from stage import PROGRAMS, Document, eventually, run
+from processes import run
+from waiting import eventually
 
 
 class Friends(PlayerTest):

@@ -8,9 +8,10 @@ import unittest
 from pathlib import Path
 
 from filling import fill, submit
-from laureld import PROGRAMS, SMALL_SEGMENTS, Laureld, on_free_ports
-from stage import Document, eventually, run
+from laureld import PROGRAMS, SMALL_SEGMENTS, Document, Laureld, on_free_ports
+from processes import run
 from twin.client import Client
+from waiting import eventually
 
 
 class FullDisk(unittest.TestCase):

@@ -16,7 +16,7 @@ from fuzzer.playback import dead_end, finding_of
 from fuzzer.probes import Probes
 from fuzzer.steps import JSON, Call, Pipeline, Script
 from fuzzer.target import SMALL, FindingError, Target
-from stage import PROGRAMS
+from laureld import PROGRAMS
 
 
 class Rounds(unittest.TestCase):

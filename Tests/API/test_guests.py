@@ -10,8 +10,10 @@ from datetime import UTC, datetime
 from unittest import mock
 
 from guests import SIGN_IN, id_token
+from laureld import PROGRAMS, Document
 from players import PlayerTest, player
-from stage import PATIENCE, PROGRAMS, Document, eventually, run
+from processes import run
+from waiting import PATIENCE, eventually
 
 UPDATE = "/v1/scores/update"
 SUM = [{"type": "integer", "operator": "sum"}]

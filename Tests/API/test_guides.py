@@ -4,8 +4,9 @@ import os
 import re
 import subprocess
 
+from laureld import PROGRAMS, REPOSITORY
+from processes import run
 from restartable import NodeTest
-from stage import PROGRAMS, REPOSITORY, run
 
 END = "-- end of a step --"
 

@@ -13,12 +13,15 @@ import unittest
 from base64 import b64decode
 from pathlib import Path
 
-from stage import PATIENCE, PROGRAMS, SUM, Document, eventually, run
+from laureld import PROGRAMS, Document
+from processes import run
+from stage import SUM
 from test_history_storage import WithPostgres
 from test_outlets import Publishing, Receiver
 from test_restores import passed_moment
 from twin.client import Client
 from twin.servers import Cluster, Standalone
+from waiting import PATIENCE, eventually
 
 ENDPOINTS = "/projects/default/endpoints"
 BOARD = "/v1/leaderboards/xp"

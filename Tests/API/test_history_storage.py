@@ -12,10 +12,12 @@ import uuid
 from pathlib import Path
 
 import score_blocks
+from laureld import REPOSITORY, Document
 from ports import free_port
-from stage import PATIENCE, REPOSITORY, SUM, Document, eventually
+from stage import SUM
 from twin.client import Client
 from twin.servers import Cluster, Standalone
+from waiting import PATIENCE, eventually
 
 COUNT = 8000
 WINDOWS = [{"name": "weekly", "every": "week"}, {"name": "daily", "every": "day"}]

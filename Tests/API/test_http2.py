@@ -10,10 +10,12 @@ from collections.abc import Callable
 from pathlib import Path
 
 import secure as h2
+from laureld import Document
 from pages import launch
 from playwright.sync_api import sync_playwright
+from processes import run
 from secure import DATA, END_STREAM, GOAWAY, HEADERS, PING, RESET, Frame, SecureTest
-from stage import PATIENCE, Document, run
+from waiting import PATIENCE
 
 UPDATE, TOP = "/v1/scores/update", "/v1/leaderboards/race/top"
 SCORE = b'{"leaderboard":"race","user":"ann","score":1}'

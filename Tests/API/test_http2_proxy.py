@@ -8,8 +8,9 @@ import subprocess
 from http.client import HTTPConnection
 
 from ports import free_port
+from processes import Child
 from secure import SecureTest
-from stage import PATIENCE, Child
+from waiting import PATIENCE
 
 LIVE, UPDATE = "/v1/leaderboards/race/live", "/v1/scores/update"
 SCORE = b'{"leaderboard":"race","user":"ann","score":1}'

@@ -7,7 +7,8 @@ import subprocess
 from typing import Any
 
 from configured import ConfiguredTest
-from stage import PATIENCE, PROGRAMS, eventually
+from laureld import PROGRAMS
+from waiting import PATIENCE, eventually
 
 WEEK, DAY = {"name": "weekly", "every": "week"}, {"name": "daily", "every": "day"}
 RACE = {"id": "race", "columns": [{"name": "points", "type": "integer", "operator": "sum"}], "windows": [WEEK, DAY]}

@@ -10,7 +10,7 @@ from pathlib import Path
 
 from configured import ConfiguredTest
 from laureld import SMALL_SEGMENTS, Laureld, on_free_ports
-from stage import eventually
+from waiting import eventually
 
 
 class IdleNode(unittest.TestCase):

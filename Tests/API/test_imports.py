@@ -12,8 +12,11 @@ from datetime import datetime
 from typing import Any
 
 import openpyxl
+from laureld import PROGRAMS, REPOSITORY
 from ports import free_port
-from stage import PATIENCE, PROGRAMS, REPOSITORY, SUM, Child, Stage, eventually, run
+from processes import Child, run
+from stage import SUM, Stage
+from waiting import PATIENCE, eventually
 
 ROWS = [("Zoë & Co", 1234.5, "2024-02-01T19:30:00Z"), ("007", 1000, "2024-03-25T00:00:00Z"), ("a,b", -0.125, "2024-01-02T00:05:00Z")]
 CLEAN = "user,score,at\n" + "".join(f'"{user}",{score},{at}\n' for user, score, at in ROWS)

@@ -1,8 +1,9 @@
 """Levels that a player makes up."""
 
-from stage import SIGNING_KEYS, eventually, token
+from player_tokens import SIGNING_KEYS, token
 from test_display import BOARD, HARBOUR, DisplayTest
 from test_level_management import TRACK, LevelTest
+from waiting import eventually
 
 
 class LevelSelect(LevelTest):

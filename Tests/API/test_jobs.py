@@ -10,11 +10,13 @@ import unittest
 from collections.abc import Callable
 from pathlib import Path
 
-from stage import PROGRAMS, Document, eventually, run
+from laureld import PROGRAMS, Document
+from processes import run
 from test_outlets import Handler, Receiver
 from twin.client import Client
 from twin.servers import Cluster
 from visitors import Visitor
+from waiting import eventually
 
 BOARDS = ["race", "quiz", "cup"]
 PROJECTS = [f"game-{number}" for number in range(6)]

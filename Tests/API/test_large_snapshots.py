@@ -3,7 +3,7 @@
 import time
 
 from configured import ConfiguredTest
-from stage import eventually
+from waiting import eventually
 
 PLAYERS = 10_000
 DAY = 86_400

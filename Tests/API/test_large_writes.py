@@ -14,8 +14,8 @@ from typing import Any
 
 from ports import free_ports
 from redis import Redis, RedisError, ResponseError
-from stage import PATIENCE, eventually
 from test_restores import RestorableCluster, RestoreTest
+from waiting import PATIENCE, eventually
 
 IS_FULL = os.environ.get("LARGE_WRITES") == "full"
 

@@ -7,10 +7,11 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 import test_history_storage
-from stage import Document, eventually
+from laureld import Document
 from test_strikes import StrikeTest
 from twin.client import Client
 from twin.servers import Standalone
+from waiting import eventually
 
 
 class LateErasures(StrikeTest):

@@ -6,7 +6,9 @@ import subprocess
 import sys
 
 from configured import ConfiguredTest
-from stage import PATIENCE, PROGRAMS, REPOSITORY, Child, eventually, run
+from laureld import PROGRAMS, REPOSITORY
+from processes import Child, run
+from waiting import PATIENCE, eventually
 
 TINY = ["--rate=400", "--members=50", "--connections=2", "--watchers=2"]
 

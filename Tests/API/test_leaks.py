@@ -12,6 +12,7 @@ from collections.abc import Iterable
 from pathlib import Path
 from unittest import mock
 
+from laureld import REPOSITORY
 from leaks.commands import command_trials
 from leaks.forms import FORMS, dashboard_trials
 from leaks.judge import Judge, Trial
@@ -21,7 +22,7 @@ from leaks.routes import admin_trials, public_trials
 from leaks.runs import play, reject
 from leaks.tenants import RefusedError, Tenant, fresh
 from mailboxes import MailServer
-from stage import REPOSITORY, run
+from processes import run
 
 
 def is_excused(name: str) -> bool:

@@ -3,13 +3,14 @@
 import re
 import subprocess
 
+from laureld import PROGRAMS
 from mailboxes import MailServer
 from movable_clock import DAY, MovableClock
-from stage import PATIENCE, PROGRAMS, eventually
 from sweep.html_forms import Page
 from test_account_pages import PASSWORD, AccountPagesTest
 from test_payments import StripeTest
 from test_player_data import DataTest
+from waiting import PATIENCE, eventually
 
 OWNER, STUDIO, GAME = "owner@zebra.example", "Zebra  Studio", "Zebra Kart"
 

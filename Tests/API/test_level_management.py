@@ -7,8 +7,10 @@ import random
 import subprocess
 from typing import Any
 
+from laureld import PROGRAMS, Document
+from player_tokens import SIGNING_KEYS, token
 from restartable import DAY, BoardTest
-from stage import PATIENCE, PROGRAMS, SIGNING_KEYS, Document, eventually, token
+from waiting import PATIENCE, eventually
 
 TRACK: Document = {"name": "track", "of": "run"}
 ALPS: Document = {"dimension": "track:alps"}

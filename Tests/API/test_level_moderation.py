@@ -4,8 +4,9 @@ import random
 import time
 from typing import Any
 
-from stage import Document, eventually
+from laureld import Document
 from test_replays import DAY, DAYS, FIRST, ReplayTest, by
+from waiting import eventually
 
 TRACK: Document = {"name": "track", "of": "run"}
 CAR: Document = {"name": "car", "of": "run"}

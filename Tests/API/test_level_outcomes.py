@@ -10,8 +10,10 @@ import test_chat
 import test_display
 import test_outlets
 from configured import ConfiguredTest
-from stage import PATIENCE, Document, eventually, run
+from laureld import Document
+from processes import run
 from twin.client import Client
+from waiting import PATIENCE, eventually
 
 TRIAL = {"id": "trial", "columns": [{"name": "time", "type": "integer", "order": "asc"}], "dimensions": [{"name": "track", "of": "run"}]}
 WINDOWS = [{"name": name, "from": "2020-01-01T00:00:00Z", "until": "2120-01-01T00:00:00Z"} for name in ("cup", "tour")]

@@ -2,9 +2,9 @@
 
 from pages import each_look, flaws, launch
 from playwright.sync_api import expect, sync_playwright
-from stage import PATIENCE, eventually
 from sweep.html_forms import Form
 from test_display import BOARD, HARBOUR, HOME, PAGE, DisplayTest
+from waiting import PATIENCE, eventually
 
 ALPS = f"{PAGE}/level?dimension=track&value=alps"
 LAPS = [("mona", "alps", 90_000), ("mona", "oval", 31_000), ("otto", "alps", 95_000), ("otto", "oval", 32_000), ("rex", "oval", 30_000)]

@@ -4,9 +4,10 @@ import json
 import subprocess
 from typing import Any
 
+from laureld import PROGRAMS, Document
 from restartable import DAY, BoardTest
-from stage import PATIENCE, PROGRAMS, Document, eventually
 from test_partial_restores import laurel
+from waiting import PATIENCE, eventually
 
 MEDALS = [{"name": "gold", "rank": 1, "dimension": "track"}, {"name": "silver", "rank": 2, "dimension": "track"}]
 CUPS = [{"name": "cup", "rank": 1, "standings": True}, {"name": "plate", "rank": 2, "standings": True}]

@@ -13,9 +13,11 @@ import restartable
 import test_guests
 from described.description import OPERATIONS, resolved
 from guests import SIGN_IN, id_token
+from laureld import PROGRAMS
 from players import PlayerTest
-from stage import PATIENCE, PROGRAMS, eventually, run
+from processes import run
 from test_guests import SUM, UPDATE, WEEKLY
+from waiting import PATIENCE, eventually
 
 BOARD = "/v1/leaderboards/{id}"
 CLOSED = "window=week&season=2031-W10"

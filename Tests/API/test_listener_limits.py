@@ -9,7 +9,7 @@ import time
 from laureld import on_free_ports
 from ports import free_port
 from secure import SecureTest
-from stage import PATIENCE
+from waiting import PATIENCE
 
 PAGES = {"http": "/docs/", "admin": "/docs/", "dashboard": "/docs/", "telemetry": "/metrics"}
 NEVER_IDLE = "http-idle-seconds=3600"

@@ -8,9 +8,11 @@ import tempfile
 import unittest
 from pathlib import Path
 
+from laureld import PROGRAMS, REPOSITORY
 from ports import free_ports
-from stage import PATIENCE, PROGRAMS, REPOSITORY, Child, eventually, run
+from processes import Child, run
 from twin.client import Client
+from waiting import PATIENCE, eventually
 
 
 class LocalCluster(unittest.TestCase):

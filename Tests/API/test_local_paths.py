@@ -3,7 +3,9 @@
 import re
 import subprocess
 
-from stage import PATIENCE, PROGRAMS, REPOSITORY, Stage
+from laureld import PROGRAMS, REPOSITORY
+from stage import Stage
+from waiting import PATIENCE
 
 URL = "unknown://bucket/game"
 

@@ -13,9 +13,11 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from identity_providers import PRESETS, STEAM_KEY, Providers, SigningKey, encode
-from stage import PATIENCE, PROGRAMS, SIGNING_KEYS, eventually, token
+from laureld import PROGRAMS
+from player_tokens import SIGNING_KEYS, token
 from sweep.html_forms import Form, Page
 from twin.servers import Cluster, Standalone
+from waiting import PATIENCE, eventually
 
 NUMBERS = itertools.count()
 

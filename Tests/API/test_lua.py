@@ -7,7 +7,7 @@ from pathlib import Path
 
 from redis import ResponseError
 from redis_moves import PASSWORD, Move
-from stage import PATIENCE
+from waiting import PATIENCE
 
 END = b"$9\r\nthe end..\r\n"
 PATTERN_ITEMS = [*"aab.()()*+-?^$[]%", "%a", "%D", "%z", "[a-c]", "[^%d]", "[]-]", "%1", "%b()", "%f[%w]", "(.-)", "(a*)"]

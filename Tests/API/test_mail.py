@@ -9,11 +9,13 @@ import threading
 from concurrent.futures import ThreadPoolExecutor
 
 from configured import ConfiguredTest
+from laureld import PROGRAMS, Document
 from mailboxes import PASSWORD, MailServer
 from ports import free_ports
-from stage import PATIENCE, PROGRAMS, Document, eventually, run
+from processes import run
 from twin.servers import Cluster
 from visitors import Visitor
+from waiting import PATIENCE, eventually
 
 OWNER, ADMIN, GUEST = "owner@example.com", "admin@example.com", "guest@example.com"
 

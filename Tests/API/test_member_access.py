@@ -9,10 +9,12 @@ import subprocess
 from typing import Any
 
 from configured import ConfiguredTest
+from laureld import PROGRAMS
 from ports import free_port
-from stage import PATIENCE, PROGRAMS, SUM, eventually
+from stage import SUM
 from sweep.admin_routes import OPERATIONS, least_role
 from visitors import Visitor
+from waiting import PATIENCE, eventually
 
 
 class MemberAccess(ConfiguredTest):

@@ -5,7 +5,8 @@ import re
 import sqlite3
 from datetime import UTC, datetime, timedelta
 
-from stage import PROGRAMS, Document, run
+from laureld import PROGRAMS, Document
+from processes import run
 from test_account_pages import MEMBERS, PASSWORD, AccountPagesTest, find, shown
 from twin.client import Client
 

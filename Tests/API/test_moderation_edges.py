@@ -6,10 +6,12 @@ import sqlite3
 from typing import Any
 
 from described.messages import Request
-from stage import PATIENCE, SUM, Document, eventually
+from laureld import Document
+from stage import SUM
 from sweep.clients import HTTPClient
 from sweep.html_forms import Form
 from test_strikes import W10, WEEKS, StrikeTest
+from waiting import PATIENCE, eventually
 
 GOLD: Document = {**WEEKS, "rewards": [{"name": "gold", "rank": 1}]}
 

@@ -4,10 +4,13 @@ import signal
 import socket
 from contextlib import ExitStack
 
+from laureld import REPOSITORY
 from pages import launch
 from playwright.sync_api import Browser, FrameLocator, Page, sync_playwright
 from ports import free_port
-from stage import PATIENCE, REPOSITORY, SUM, Child, Stage, eventually, run
+from processes import Child, run
+from stage import SUM, Stage
+from waiting import PATIENCE, eventually
 
 # Jittered pauses pass 30 times as fast. Timeouts are whole numbers, and pass only 8 times as fast.
 HASTE = """{

@@ -11,9 +11,11 @@ import uuid
 from typing import Any
 
 from configured import ConfiguredTest
-from stage import PATIENCE, PROGRAMS, Document, eventually, run
+from laureld import PROGRAMS, Document
+from processes import run
 from twin.client import Client
 from twin.servers import Cluster
+from waiting import PATIENCE, eventually
 
 ALLOW = "webhook-allow=127.0.0.1"
 ENDPOINTS = "/admin/v1/projects/default/endpoints"

@@ -6,8 +6,9 @@ import selectors
 import time
 
 from configured import ConfiguredTest
-from stage import PATIENCE, Document, eventually
+from laureld import Document
 from twin.client import LENGTH, Client
+from waiting import PATIENCE, eventually
 
 SUBMIT = "POST /v1/scores/update"
 # Each score changes 20 rankings, so that Python can outpace the node.

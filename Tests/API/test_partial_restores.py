@@ -19,9 +19,11 @@ from unittest import mock
 
 import redis
 from configured import ConfiguredTest
+from laureld import PROGRAMS, Document
 from restartable import DAY, BoardTest
-from stage import PATIENCE, PROGRAMS, SUM, Document, Stage, eventually
+from stage import SUM, Stage
 from test_restores import passed_moment
+from waiting import PATIENCE, eventually
 
 DAILY: Document = {
     "now": "2031-03-03T12:00:00Z", "windows": [{"name": "day", "every": "day"}],

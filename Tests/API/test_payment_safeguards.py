@@ -2,9 +2,10 @@
 
 from unittest.mock import patch
 
-from stage import Document, eventually
+from laureld import Document
 from subscribers import PAGE, SUBSCRIPTION
 from test_payments import StripeTest
+from waiting import eventually
 
 
 def prices(subscription: Document) -> list[str]:

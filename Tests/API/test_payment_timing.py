@@ -3,8 +3,9 @@
 import contextlib
 import sqlite3
 
-from stage import PATIENCE, Document, eventually
+from laureld import Document
 from test_payments import StripeTest
+from waiting import PATIENCE, eventually
 
 
 class Timing(StripeTest):

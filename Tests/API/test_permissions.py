@@ -2,8 +2,10 @@
 
 import base64
 
+from laureld import Document
+from player_tokens import SECRET, token
 from restartable import NodeTest
-from stage import SECRET, Document, eventually, token
+from waiting import eventually
 
 RULES: Document = {"windows": [{"name": "long", "from": "2020-01-01T00:00:00Z", "until": "2099-01-01T00:00:00Z"}], "dimensions": ["clan"],
                    "tournament": {}, "groups": [{"dimension": "clan"}], "rewards": [{"name": "medal", "rank": 1}]}

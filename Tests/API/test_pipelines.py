@@ -5,8 +5,8 @@ import signal
 import socket
 
 from redis import Redis
-from stage import PATIENCE
 from test_restores import RestoreTest
+from waiting import PATIENCE
 
 COMMANDS = ["SET {k} {n}", "SET {k} {n} NX EX 9000", "GET {k}", "INCR {k}", "HSET {k} a {n}", "HINCRBY {k} b {n}", "HGETALL {k}"]
 RARE = ["DEL {k}", "PING", "ZINCRBY {k} {n} ann", "UNKNOWN"]

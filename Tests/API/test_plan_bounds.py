@@ -11,10 +11,12 @@ from pathlib import Path
 from typing import ClassVar
 
 import test_history_storage
-from stage import PATIENCE, PROGRAMS, SUM, Document, eventually
+from laureld import PROGRAMS, Document
+from stage import SUM
 from twin.client import Client
 from twin.servers import Standalone
 from visitors import Visitor
+from waiting import PATIENCE, eventually
 
 DAY = 86_400_000
 KEY: Document = {"name": "server", "scopes": ["read", "write", "admin"]}

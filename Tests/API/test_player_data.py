@@ -12,7 +12,9 @@ from typing import Any
 import redis
 import score_blocks
 from configured import ConfiguredTest
-from stage import PATIENCE, PROGRAMS, eventually, run
+from laureld import PROGRAMS
+from processes import run
+from waiting import PATIENCE, eventually
 
 LEAVER, MAIL = "leaver-4711", "leaver@example.com"
 RACE, CUP = "/v1/leaderboards/race", "/v1/leaderboards/cup"

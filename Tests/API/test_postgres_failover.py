@@ -7,11 +7,13 @@ import sqlite3
 import tempfile
 from pathlib import Path
 
+from laureld import Document
 from ports import free_port
-from stage import PATIENCE, Document, eventually, run
+from processes import run
 from test_shipping import Shipping
 from twin.client import Client
 from twin.servers import Cluster, Standalone
+from waiting import PATIENCE, eventually
 
 TABLES = ("plans", "tenants", "projects", "api_keys", "audit_log", "revision_counter")
 EMPTYING = "".join(f"DELETE FROM {name};" for name in reversed(TABLES))

@@ -8,10 +8,11 @@ import urllib.request
 from pathlib import Path
 from unittest import mock
 
+from laureld import Document
 from ports import free_port
-from stage import PATIENCE, Document, eventually
 from twin.client import Client
 from twin.servers import Cluster, Standalone
+from waiting import PATIENCE, eventually
 
 TOP = "GET /v1/leaderboards/race/top"
 

@@ -2,7 +2,8 @@
 
 from pages import each_look, flaws, launch
 from playwright.sync_api import Browser, Page, Route, expect, sync_playwright
-from stage import PATIENCE, Stage, eventually
+from stage import Stage
+from waiting import PATIENCE, eventually
 
 
 class ProducerPages(Stage):

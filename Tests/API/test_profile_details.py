@@ -10,10 +10,12 @@ from pathlib import Path
 from typing import Any
 
 import test_streams
-from laureld import SMALL_SEGMENTS, Laureld, on_free_ports
+from laureld import PROGRAMS, SMALL_SEGMENTS, Document, Laureld, on_free_ports
 from players import PlayerTest, player
-from stage import PATIENCE, PROGRAMS, SUM, Document, eventually, run
+from processes import run
+from stage import SUM
 from twin.client import Client
+from waiting import PATIENCE, eventually
 
 PROFILE = {"name": "Zelda", "country": "QZ", "avatar": "fox-3.png", "tag": "<OWL>"}
 SECRETS = 'shy-|Zelda|"QZ"|fox-3|OWL'

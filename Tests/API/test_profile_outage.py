@@ -5,10 +5,12 @@ import tempfile
 import unittest
 from pathlib import Path
 
+from laureld import Document
+from player_tokens import token
 from players import SIGNER
-from stage import Document, eventually, token
 from twin.client import Client
 from twin.servers import Cluster
+from waiting import eventually
 
 DIRECTORY_SHARD = 3
 BOARD = "cup"  # On another shard

@@ -13,8 +13,11 @@ from urllib.parse import quote
 import test_outlets
 import test_streams
 from configured import ConfiguredTest
+from laureld import PROGRAMS, Document
 from players import PlayerTest, player
-from stage import PATIENCE, PROGRAMS, SUM, Document, eventually, run
+from processes import run
+from stage import SUM
+from waiting import PATIENCE, eventually
 
 
 def mentions(value: Any) -> Iterator[tuple[str, str | None]]:

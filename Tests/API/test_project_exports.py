@@ -12,9 +12,10 @@ from pathlib import Path
 import redis
 import test_cluster_limits
 from guests import SIGN_IN, id_token
-from stage import PATIENCE, REPOSITORY, Document, eventually
+from laureld import REPOSITORY, Document
 from test_player_data import CUP, LEAVER, MAIL, RACE, DataTest
 from twin.client import Client
+from waiting import PATIENCE, eventually
 
 EXPORT = "/admin/v1/projects/game/export"
 # Each component of a shard, and each table with a project's rows, has record types or a reason to have none.

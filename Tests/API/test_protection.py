@@ -11,11 +11,12 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
-import stage
-from laureld import PATIENCE, PROGRAMS, SMALL_SEGMENTS, Laureld, on_free_ports
+import waiting
+from laureld import PROGRAMS, SMALL_SEGMENTS, Laureld, on_free_ports
 from settings_forms import filled
 from sweep.clients import Response, bearer
 from visitors import Visitor
+from waiting import PATIENCE
 
 NUMBERS = itertools.count()
 FLOODER, NEIGHBOUR = "127.0.0.2", "127.0.0.3"
@@ -135,7 +136,7 @@ class Protection(unittest.TestCase):
             client.request("GET", f"/b/{self.game}/live")
             stream = client.getresponse()
             self.admin("PATCH", "settings", {"denied_addresses": [FLOODER]})
-            stage.eventually(lambda: self.report("addresses", "refused") != [[0]])
+            waiting.eventually(lambda: self.report("addresses", "refused") != [[0]])
             self.assertIn(b"entries", stream.read())
 
     def test_the_form_changes_only_what_was_typed(self) -> None:

@@ -3,10 +3,12 @@
 import os
 import subprocess
 
+from laureld import PROGRAMS, REPOSITORY
 from ports import free_port
+from processes import Child
 from secure import SecureTest
-from stage import PATIENCE, PROGRAMS, REPOSITORY, Child, eventually
 from visitors import Visitor
+from waiting import PATIENCE, eventually
 
 
 class PublicDashboard(SecureTest):

@@ -5,9 +5,9 @@ import signal
 
 import redis
 from redis_sessions import SessionTest
-from stage import PATIENCE, eventually
 from test_databases import compare_databases
 from twin.servers import Cluster
+from waiting import PATIENCE, eventually
 
 # The number of a connection, and its pipeline.
 CONVERSATION = [

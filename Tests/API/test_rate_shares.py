@@ -7,8 +7,10 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from stage import PATIENCE, SIGNING_KEYS, Document, eventually, token
+from laureld import Document
+from player_tokens import SIGNING_KEYS, token
 from twin.servers import Standalone
+from waiting import PATIENCE, eventually
 
 RATE = {"requests": 1, "seconds": 600, "burst": 100}
 TOP, UPDATE = "/v1/leaderboards/race/top", "/v1/scores/update"

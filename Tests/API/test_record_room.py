@@ -6,7 +6,8 @@ import subprocess
 from typing import Any
 
 from configured import ConfiguredTest
-from stage import PATIENCE, PROGRAMS, Document
+from laureld import PROGRAMS, Document
+from waiting import PATIENCE
 
 RUNS: Document = {
     "columns": [{"name": "points", "operator": "sum"}],

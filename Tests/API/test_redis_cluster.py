@@ -9,9 +9,12 @@ from collections.abc import Callable
 from typing import Any
 
 import redis
+from laureld import PROGRAMS
 from ports import free_ports
+from processes import Child
 from redis_moves import PASSWORD, Follower
-from stage import PATIENCE, PROGRAMS, Child, Stage, eventually
+from stage import Stage
+from waiting import PATIENCE, eventually
 
 KEYS = [f"level-{number}" for number in range(20)]
 

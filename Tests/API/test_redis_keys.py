@@ -1,8 +1,9 @@
 """Leaderboards as keys of the Redis protocol, and projects whose keys are in one shard."""
 
-from stage import Stage, eventually
+from stage import Stage
 from sweep.html_forms import Form
 from sweep.listeners import Listeners
+from waiting import eventually
 
 
 class RedisKeys(Stage):

@@ -6,8 +6,8 @@ import socket
 
 from ports import free_port
 from redis import AuthenticationError, Redis, ResponseError
-from stage import PATIENCE, eventually
 from test_restores import RestoreTest
+from waiting import PATIENCE, eventually
 
 
 class LocalListener(RestoreTest):

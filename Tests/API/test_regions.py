@@ -7,8 +7,11 @@ import unittest
 from pathlib import Path
 
 from guests import SIGN_IN, id_token
-from stage import PROGRAMS, SUM, Document, eventually, run
+from laureld import PROGRAMS, Document
+from processes import run
+from stage import SUM
 from two_regions import Region, TwoRegions
+from waiting import eventually
 
 
 class Regions(unittest.TestCase):

@@ -3,8 +3,9 @@
 import random
 from typing import Any
 
+from laureld import Document
 from restartable import NodeTest
-from stage import Document, eventually
+from waiting import eventually
 
 DAY = [{"name": "day", "every": "day"}]
 DAYS: Document = {"now": "2031-03-03T12:00:00Z", "windows": DAY}

@@ -9,12 +9,15 @@ import threading
 import unittest
 from pathlib import Path
 
-from stage import PATIENCE, PROGRAMS, SUM, Document, eventually, run
+from laureld import PROGRAMS, Document
+from processes import run
+from stage import SUM
 from test_history_storage import WithPostgres
 from test_outlets import Receiver
 from test_restores import Restorable, RestorableCluster, passed_moment
 from twin.client import Client
 from twin.servers import Standalone
+from waiting import PATIENCE, eventually
 
 NOTICE = "This installation is a copy"
 

@@ -18,11 +18,14 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 import score_blocks
+from laureld import PROGRAMS, Document
 from ports import free_port
+from processes import run
 from redis import Redis
-from stage import PATIENCE, PROGRAMS, SUM, Document, eventually, run
+from stage import SUM
 from twin.client import Client
 from twin.servers import Cluster, Standalone
+from waiting import PATIENCE, eventually
 
 BOARDS = ["a", "b", "coins", "gems", "wins"]
 WARNING = "The pepper has changed"

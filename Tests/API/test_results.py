@@ -7,8 +7,9 @@ import shutil
 import subprocess
 from typing import Any
 
+from laureld import PROGRAMS, Document
 from restartable import DAY, BoardTest
-from stage import PATIENCE, PROGRAMS, Document, eventually
+from waiting import PATIENCE, eventually
 
 DAYS: Document = {"now": "2031-03-03T12:00:00Z", "windows": [{"name": "day", "every": "day"}]}
 MEDALS = [{"name": "gold", "rank": 1, "prize": {"coins": 9}}, {"name": "silver", "rank": 2}]

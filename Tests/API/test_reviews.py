@@ -3,8 +3,9 @@
 import urllib.error
 import urllib.request
 
+from laureld import Document
 from players import PlayerTest
-from stage import PATIENCE, Document, eventually
+from waiting import PATIENCE, eventually
 
 BEYOND = {"rule": "beyond", "score": 500, "then": "hide"}
 WEEK: Document = {"now": "2031-03-05T12:00:00Z", "windows": [{"name": "week", "every": "week"}]}

@@ -7,9 +7,10 @@ from collections.abc import Iterator
 from typing import Any
 from urllib.parse import quote
 
+from laureld import Document
 from players import PlayerTest, player
 from restartable import BoardTest
-from stage import PATIENCE, Document, eventually
+from waiting import PATIENCE, eventually
 
 LEVELS: Document = {"now": "2031-03-03T12:00:00Z", "windows": [{"name": "day", "every": "day"}],
                     "dimensions": [{"name": "track", "of": "run"}]}

@@ -15,10 +15,14 @@ from urllib.parse import quote
 from urllib.request import Request, urlopen
 
 from configured import ConfiguredTest
-from stage import PATIENCE, PROGRAMS, SUM, Stage, eventually, run, token
+from laureld import PROGRAMS
+from player_tokens import token
+from processes import run
+from stage import SUM, Stage
 from test_imports import workbook
 from twin.client import Client
 from twin.servers import Cluster
+from waiting import PATIENCE, eventually
 
 USERS = ["Total", "Summer", "1E+10", "007", "=1+1", "'=x", "a;b", ' "q" ', "名😀", "é", "e\u0301", "#N/A", "user", "null", "1,5", "-1"]
 METADATA = [None, {}, {"seed": 2**64 - 1}, {"z": 1.0, "a": [None, {"b": 'x,"y"\n'}]}, {"name": "Private"}]

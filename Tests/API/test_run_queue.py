@@ -6,10 +6,12 @@ import re
 from unittest import mock
 
 from pages import flaws, launch
+from player_tokens import token
 from playwright.sync_api import sync_playwright
-from stage import PATIENCE, Stage, eventually, token
+from stage import Stage
 from sweep.html_forms import Page
 from visitors import Visitor
+from waiting import PATIENCE, eventually
 
 HOME = "/p/default"
 RACE = f"{HOME}/leaderboards/race"

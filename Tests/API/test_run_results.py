@@ -3,9 +3,10 @@
 import json
 from typing import Any
 
+from laureld import Document
 from restartable import DAY, BoardTest
-from stage import Document, eventually
 from test_partial_restores import laurel
+from waiting import eventually
 
 ALPS: Document = {"dimensions": {"track": "alps"}}
 TRACKS = [{"name": "track", "of": "run"}]

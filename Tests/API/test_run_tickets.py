@@ -5,9 +5,11 @@ import os
 import urllib.request
 from typing import Any
 
+from laureld import PROGRAMS, Document
 from players import PlayerTest, player
+from processes import run
 from restartable import DAY, BoardTest
-from stage import PATIENCE, PROGRAMS, Document, eventually, run
+from waiting import PATIENCE, eventually
 
 NOON = "2031-03-03T12:00:00Z"
 REQUIRED = {"required": True}

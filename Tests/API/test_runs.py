@@ -6,9 +6,11 @@ import random
 import urllib.request
 from typing import Any
 
+from laureld import PROGRAMS, Document
 from players import PlayerTest, player
+from processes import run
 from restartable import BoardTest
-from stage import PATIENCE, PROGRAMS, Document, eventually, run
+from waiting import PATIENCE, eventually
 
 
 class Runs(PlayerTest, BoardTest):

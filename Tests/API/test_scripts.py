@@ -13,11 +13,13 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
+from laureld import PROGRAMS
 from ports import free_ports
-from stage import PROGRAMS, eventually, run
+from processes import run
 from sweep.clients import ErrorReply, RedisClient
 from twin.client import Client
 from twin.servers import Cluster, Standalone
+from waiting import eventually
 
 CALL = "return redis.call(unpack(ARGV))"
 STOP = " string.rep('x', 2^27)"

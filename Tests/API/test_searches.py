@@ -11,7 +11,9 @@ from zoneinfo import ZoneInfo
 
 import jsonschema
 import yaml
-from stage import REPOSITORY, SUM, Document, Stage, run
+from laureld import REPOSITORY, Document
+from processes import run
+from stage import SUM, Stage
 
 API = yaml.load((REPOSITORY / "docs/openapi.yaml").read_text(), yaml.CSafeLoader)
 

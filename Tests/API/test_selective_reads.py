@@ -6,7 +6,7 @@ import unittest
 from pathlib import Path
 
 from log_traffic import MeteredCluster
-from stage import eventually
+from waiting import eventually
 
 BOARDS = [f"board-{number}" for number in range(12)]
 GATEWAY = 0

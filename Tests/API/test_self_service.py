@@ -11,13 +11,16 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from first_day.user import User
+from laureld import PROGRAMS
 from mailboxes import MailServer
 from pages import launch
 from pasting import paste
 from playwright.sync_api import sync_playwright
 from ports import free_port
-from stage import PATIENCE, PROGRAMS, SUM, eventually, run
+from processes import run
+from stage import SUM
 from twin.servers import Cluster, Standalone
+from waiting import PATIENCE, eventually
 
 STUDIO, GAME, SLUG = "Quillfeather Games", "Marzipan Rally", "quillfeather-cup"
 OWNER, COLLEAGUE, INVITED = (f"{name}@example.com" for name in ("ottoline", "barnaby", "perpetua"))

@@ -15,14 +15,14 @@ import unittest
 from pathlib import Path
 from typing import Any
 
-from laureld import PATIENCE, SMALL_SEGMENTS, Laureld, on_free_ports
+from laureld import REPOSITORY, SMALL_SEGMENTS, Laureld, on_free_ports
 from settings_forms import changes, fields_of, filled
-from stage import REPOSITORY
 from sweep.clients import Response, bearer
 from sweep.dashboard_pages import RANKS, least_role
 from sweep.dashboard_routes import PAGES
 from sweep.html_forms import Page, link
 from visitors import Visitor
+from waiting import PATIENCE
 
 NUMBERS = itertools.count()
 RATE, TYPED_RATE = {"requests": 600, "seconds": 60, "burst": 20}, "600 per minute, 20 at once"

@@ -2,8 +2,9 @@
 
 import urllib.request
 
+from laureld import Document
 from players import PlayerTest, player
-from stage import PATIENCE, Document, eventually
+from waiting import PATIENCE, eventually
 
 RULES: Document = {"now": "2031-03-05T12:00:00Z", "windows": [{"name": "week", "every": "week"}], "dimensions": ["clan"],
                    "tournament": {}, "groups": [{"dimension": "clan"}], "rewards": [{"name": "gold", "rank": 1}]}

@@ -16,10 +16,12 @@ from datetime import UTC, datetime
 from functools import partial
 from pathlib import Path
 
-from stage import PATIENCE, PROGRAMS, REPOSITORY, Document, eventually, run
+from laureld import PROGRAMS, REPOSITORY, Document
+from processes import run
 from test_restores import BOARDS, passed_moment
 from twin.client import Client
 from twin.servers import Cluster, Standalone
+from waiting import PATIENCE, eventually
 
 
 def header(file: Path) -> Document:

@@ -14,7 +14,8 @@ from typing import Any, NamedTuple
 from urllib.parse import quote, urlencode
 
 from configured import ConfiguredTest
-from stage import SECRET, SIGNING_KEYS, eventually, token
+from player_tokens import SECRET, SIGNING_KEYS, token
+from waiting import eventually
 
 PLAYERS = ["ann", "0b9c7e52-6f1d-4a38-9c55-7d2e1f0a4b63", "zoë/+ :1", 'quo"te', "banned"]
 BOARDS: dict[str, dict[str, Any]] = {

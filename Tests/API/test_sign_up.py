@@ -5,9 +5,10 @@ import sys
 from concurrent.futures import ThreadPoolExecutor
 
 from described.values import ODD_TEXTS
+from laureld import Document
 from mailboxes import MailServer
 from pasting import snippets
-from stage import Document, run
+from processes import run
 from sweep.clients import Response
 from test_account_pages import OWNER, VIEWER, AccountPagesTest, find, shown
 

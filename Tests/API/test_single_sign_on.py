@@ -14,12 +14,14 @@ from urllib.parse import quote, urlsplit
 import openid_providers
 from configured import ConfiguredTest
 from identity_providers import SigningKey, openssl
+from laureld import PROGRAMS, Document
 from openid_providers import CLIENT_ID, CLIENT_SECRET, StandIn
-from stage import PATIENCE, PROGRAMS, Child, Document
+from processes import Child
 from sweep.clients import Response
 from sweep.html_forms import link
 from test_account_pages import totp
 from visitors import Visitor
+from waiting import PATIENCE
 
 # Only a name: the tests send its paths to the node's port.
 DASHBOARD = "https://dashboard.example.com"

@@ -6,7 +6,8 @@ import subprocess
 import sys
 import unittest
 
-from stage import PATIENCE, REPOSITORY
+from laureld import REPOSITORY
+from waiting import PATIENCE
 
 
 class Spoilsports(unittest.TestCase):

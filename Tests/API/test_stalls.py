@@ -9,8 +9,9 @@ from typing import Any
 
 from configured import ConfiguredTest
 from laureld import PROGRAMS, on_free_ports
-from stage import eventually, run
+from processes import run
 from sweep.clients import RedisClient
+from waiting import eventually
 
 
 class Stalls(ConfiguredTest):

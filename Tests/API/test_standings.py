@@ -6,8 +6,9 @@ from collections import defaultdict
 from typing import Any
 from urllib.request import Request, urlopen
 
+from laureld import Document
 from restartable import DAY, BoardTest
-from stage import PATIENCE, Document, eventually
+from waiting import PATIENCE, eventually
 
 TRACK = {"name": "track", "of": "run"}
 SUM: Document = {"by": "sum"}

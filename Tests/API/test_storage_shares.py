@@ -7,8 +7,10 @@ import itertools
 import json
 from collections.abc import Callable, Iterable
 
+from laureld import Document
+from player_tokens import SIGNING_KEYS, token
 from restartable import JSON, NodeTest
-from stage import PATIENCE, SIGNING_KEYS, Document, eventually, token
+from waiting import PATIENCE, eventually
 
 TRACK = {"name": "track", "of": "run"}
 DAILY: Document = {"name": "day", "every": "day"}

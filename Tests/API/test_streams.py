@@ -7,8 +7,9 @@ import urllib.request
 from collections.abc import Iterator
 from urllib.parse import urlencode
 
+from laureld import Document
 from players import SIGNER, PlayerTest, player
-from stage import PATIENCE, Document, eventually
+from waiting import PATIENCE, eventually
 
 
 def documents(answer: http.client.HTTPResponse) -> Iterator[Document]:

@@ -9,10 +9,14 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
 import score_blocks
+from laureld import PROGRAMS, Document
+from player_tokens import token
+from processes import run
 from restartable import NodeTest
-from stage import PATIENCE, PROGRAMS, SUM, Document, Stage, eventually, run, token
+from stage import SUM, Stage
 from sweep.html_forms import Form
 from sweep.listeners import Listeners
+from waiting import PATIENCE, eventually
 
 WEEKS: Document = {"now": "2031-03-05T12:00:00Z", "windows": [{"name": "week", "every": "week"}]}
 W10: Document = {"window": "week", "season": "2031-W10"}

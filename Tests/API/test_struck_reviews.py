@@ -4,10 +4,12 @@ import contextlib
 import os
 import subprocess
 
-from stage import PATIENCE, PROGRAMS, SUM, Document
+from laureld import PROGRAMS, Document
+from stage import SUM
 from sweep.clients import HTTPClient
 from sweep.html_forms import Form, Page, link
 from test_strikes import W10, WEEKS, StrikeTest
+from waiting import PATIENCE
 
 
 class StruckReviews(StrikeTest):

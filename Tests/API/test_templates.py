@@ -5,12 +5,14 @@ import textwrap
 from functools import partial
 
 from languages import examples
+from laureld import REPOSITORY, Document
 from pages import launch
 from pasting import paste, snippets
 from playwright.sync_api import sync_playwright
-from stage import PATIENCE, REPOSITORY, Document, eventually, run
+from processes import run
 from test_account_pages import OWNER, AccountPagesTest, find, shown
 from test_sign_up import KEY, PICKY
+from waiting import PATIENCE, eventually
 
 TEMPLATES = {"time-trial": "time-trial", "weekly-league": "league", "clan-war": "clan-war"}
 PACE = {"rule": "pace", "scores": 2000, "seconds": 86400, "then": "hide"}

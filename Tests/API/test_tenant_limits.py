@@ -5,9 +5,9 @@ import itertools
 import json
 from concurrent.futures import ThreadPoolExecutor
 
-from stage import eventually
 from sweep.clients import RedisClient
 from test_file_uploads import UploadTest
+from waiting import eventually
 
 TENANT = "/admin/v1/tenants/acme"
 

@@ -8,7 +8,7 @@ from typing import Any
 from zoneinfo import ZoneInfo
 
 from configured import ConfiguredTest
-from stage import eventually
+from waiting import eventually
 
 
 def tzif(rule: str) -> bytes:

@@ -14,9 +14,9 @@ from concurrent.futures import ThreadPoolExecutor
 from ports import free_port
 from redis import ConnectionError as Disconnected
 from redis import Redis
-from stage import PATIENCE, eventually
 from test_restores import BOARDS, RestoreTest, passed_moment
 from test_shipping import Shipping, header
+from waiting import PATIENCE, eventually
 
 COUNTERS = [f"count{number}" for number in range(8)]
 COMMANDS = [

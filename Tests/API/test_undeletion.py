@@ -5,10 +5,12 @@ from datetime import datetime
 from typing import Any
 from urllib.parse import quote
 
+from laureld import Document
 from restartable import NodeTest
-from stage import SUM, Document, eventually
+from stage import SUM
 from sweep.clients import HTTPClient
 from sweep.html_forms import Form, Page, link
+from waiting import eventually
 
 PRIZES: Document = {"now": "2031-03-05T12:00:00Z", "windows": [{"name": "week", "every": "week"}],
                     "rewards": [{"name": "gold", "rank": 1}]}

@@ -11,10 +11,11 @@ import urllib.request
 from pathlib import Path
 from typing import Any
 
-from laureld import SMALL_SEGMENTS
+from laureld import PROGRAMS, REPOSITORY, SMALL_SEGMENTS
 from pages import flaws, launch
 from playwright.sync_api import Browser, Page, sync_playwright
-from stage import PATIENCE, PROGRAMS, REPOSITORY, Child, eventually
+from processes import Child
+from waiting import PATIENCE, eventually
 
 # Notes every row that the live board ever draws, and when a score is submitted. `fly` steers for up to ten seconds.
 PREPARE = """async () => {

@@ -9,11 +9,13 @@ import random
 import threading
 
 import test_mail
+from laureld import PROGRAMS, Document
 from movable_clock import MovableClock
+from player_tokens import token
 from players import SIGNER
-from stage import PATIENCE, PROGRAMS, Document, eventually, token
-from stage import run as execute
+from processes import run as execute
 from visitors import Visitor
+from waiting import PATIENCE, eventually
 
 BOARD, PROJECT = "/v1/leaderboards/race", "/projects/default"
 ACCEPT = 200, '{"verdict":"accept"}'

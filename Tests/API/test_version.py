@@ -6,7 +6,8 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from stage import PROGRAMS, REPOSITORY, run
+from laureld import PROGRAMS, REPOSITORY
+from processes import run
 
 NUMBER = r"(\d+\.\d+\.\d+)"
 STATEMENTS = {

@@ -10,7 +10,8 @@ import time
 from pathlib import Path
 
 from configured import ConfiguredTest
-from stage import PATIENCE, eventually, run
+from processes import run
+from waiting import PATIENCE, eventually
 
 
 class Watchdog(ConfiguredTest):

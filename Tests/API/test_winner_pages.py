@@ -5,9 +5,9 @@ import re
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
-from stage import eventually
 from sweep.html_forms import Form, Page, link
 from test_display import BOARD, HOME, PAGE, DisplayTest
+from waiting import eventually
 
 # No test runs into the end of this week.
 WEEK = {"name": "weekly", "every": "week", "weekday": f"{datetime.now(UTC) - timedelta(days=2):%A}".lower()}

@@ -10,8 +10,9 @@ from pathlib import Path
 from typing import Any
 
 import launch
+from laureld import PROGRAMS, REPOSITORY
 from ports import free_port
-from stage import PATIENCE, PROGRAMS, REPOSITORY, eventually
+from waiting import PATIENCE, eventually
 
 
 class Region:

@@ -4,9 +4,9 @@ import contextlib
 import http.client
 from http.cookies import SimpleCookie
 
-from stage import PATIENCE
 from sweep.clients import Response
 from sweep.html_forms import Form, Page, link
+from waiting import PATIENCE
 
 
 class Visitor:

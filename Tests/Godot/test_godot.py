@@ -13,8 +13,11 @@ from unittest import mock
 import languages
 import test_rules
 from languages import WORK, Driver, package
+from laureld import PROGRAMS, REPOSITORY
+from processes import Child, run
 from proxy import Proxy
-from stage import PROGRAMS, REPOSITORY, SUM, Child, Stage, eventually, run
+from stage import SUM, Stage
+from waiting import eventually
 
 GAME = WORK / "laurel-godot"
 GUIDE = (REPOSITORY / "docs/build/godot.md").read_text()

@@ -3,8 +3,8 @@
 import base64
 
 from languages import Driver
+from player_tokens import SECRET
 from results import Results
-from stage import SECRET
 
 
 class ConcurrentSignIn(Results):

@@ -5,7 +5,7 @@ import hmac
 import json
 import time
 
-from stage import Document
+from laureld import Document
 
 ISSUER_SECRET = b"the secret of a stand-in identity provider"
 # Guests aren't stored, so any ID of this form is one.

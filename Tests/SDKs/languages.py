@@ -11,7 +11,9 @@ from functools import cache
 from pathlib import Path
 from typing import Any, Self
 
-from stage import PATIENCE, REPOSITORY, Child, Document, run
+from laureld import REPOSITORY, Document
+from processes import Child, run
+from waiting import PATIENCE
 
 Command = list[str | Path]
 DRIVERS = Path(__file__).resolve().parent / "drivers"

@@ -5,7 +5,8 @@ from typing import Any
 from urllib.parse import quote
 
 from languages import Driver
-from stage import Document, Stage
+from laureld import Document
+from stage import Stage
 
 BOARD = "/v1/leaderboards/race"
 BOB = "b/o b"

@@ -4,7 +4,9 @@ from urllib.parse import quote
 
 from guests import LOST_GUEST
 from languages import Driver
-from stage import SUM, Document, Stage, eventually
+from laureld import Document
+from stage import SUM, Stage
+from waiting import eventually
 
 BOARD = "/v1/leaderboards/race"
 ANN = "a/n n"

@@ -8,9 +8,9 @@ from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 
 from pages import flaws, launch
 from playwright.sync_api import Browser, Page, sync_playwright
-from stage import PATIENCE, eventually
 from test_examples import Reader
 from test_javascript_social import CUP
+from waiting import PATIENCE, eventually
 
 ROWS = r"rows => rows.map(row => row.innerText.replace(/\s+/g, ' ').trim())"
 

@@ -34,9 +34,13 @@ from languages import (
     publish,
     write_manifest,
 )
+from laureld import PROGRAMS, REPOSITORY
 from pages import barriers, launch
+from player_tokens import SIGNING_KEYS, token
 from playwright.sync_api import sync_playwright
-from stage import PATIENCE, PROGRAMS, REPOSITORY, SIGNING_KEYS, SUM, Child, Stage, eventually, run, token
+from processes import Child, run
+from stage import SUM, Stage
+from waiting import PATIENCE, eventually
 
 FETCH_TOKEN = {
     "javascript": "const fetchToken = async () => process.env.LAUREL_TOKEN",

@@ -8,9 +8,11 @@ from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any
 
 from languages import program
+from laureld import REPOSITORY
 from pages import launch
 from playwright.sync_api import sync_playwright
-from stage import REPOSITORY, Child, Stage
+from processes import Child
+from stage import Stage
 
 
 class Site(SimpleHTTPRequestHandler):

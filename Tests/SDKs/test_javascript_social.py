@@ -1,7 +1,8 @@
 """Levels, friends, circles and the inbox in the JavaScript client. The programs are TypeScript, so they also check its types."""
 
 from languages import program, project
-from stage import Stage, run
+from processes import run
+from stage import Stage
 
 CUP = {"columns": [{"type": "integer", "order": "asc", "format": "duration_ms"}], "dimensions": [{"name": "track", "of": "run"}],
        "standings": {"by": "sum"}}

@@ -18,10 +18,14 @@ from string import Template
 
 from credentials import ConcurrentSignIn, InsecureHTTP, TokenMaking
 from languages import DRIVERS, RENEWABLE, WORK, Driver
+from laureld import REPOSITORY, Document
 from levels_and_friends import Friends, LevelManagement
+from player_tokens import SECRET, token
+from processes import run
 from proxy import Proxy, Seen
 from results import Moderation, Results
-from stage import PATIENCE, REPOSITORY, SECRET, SUM, Document, eventually, run, token
+from stage import SUM
+from waiting import PATIENCE, eventually
 
 CASES = json.loads((REPOSITORY / "sdks/cases.json").read_text())["cases"]
 LOGIN_SECRET = f"login-{SECRET}"

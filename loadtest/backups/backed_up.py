@@ -12,9 +12,10 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from buckets import S3Server
-from stage import PROGRAMS, Document, eventually
+from laureld import PROGRAMS, Document
 from twin.client import Client
 from twin.servers import Standalone
+from waiting import eventually
 
 SUM = [{"name": "xp", "type": "integer", "operator": "sum"}]
 

@@ -19,8 +19,10 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from stage import PROGRAMS, Document, eventually, run
+from laureld import PROGRAMS, Document
+from processes import run
 from twin.servers import Cluster, Standalone
+from waiting import eventually
 
 SAMPLES = 10
 

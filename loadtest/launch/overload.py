@@ -20,8 +20,9 @@ from functools import partial
 from pathlib import Path
 
 from launch_day import OneNode, ThreeNodes
-from stage import PROGRAMS, Document, eventually
+from laureld import PROGRAMS, Document
 from twin.client import Client
+from waiting import eventually
 
 LEAD_IN, LEAD_OUT = 1, 6
 """Seconds at a third of the capacity, before and after the overload."""

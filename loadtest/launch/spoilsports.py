@@ -16,11 +16,12 @@ from functools import partial
 from pathlib import Path
 
 from launch_day import OneNode, ThreeNodes
+from laureld import PROGRAMS
 from ports import free_ports
-from stage import PROGRAMS, eventually
 from sweep.clients import HTTPClient
 from sweep.html_forms import Page
 from visitors import Visitor
+from waiting import eventually
 
 
 def is_known(key: str, port: int) -> bool:

@@ -12,9 +12,9 @@ import time
 from pathlib import Path
 
 from ports import free_port
-from stage import eventually
 from sweep.clients import ErrorReply, RedisClient
 from twin.servers import Standalone
+from waiting import eventually
 
 
 def script(count: int, member: str) -> list[list[str]]:

@@ -15,10 +15,11 @@ from collections.abc import Callable, Iterable
 from itertools import islice
 from pathlib import Path
 
+from laureld import Document
 from names import PIPELINE, Project, processor_seconds, profile, resident_bytes
-from stage import Document, eventually
 from twin.client import LENGTH, Client
 from twin.servers import Cluster, Standalone
+from waiting import eventually
 
 FOLLOWED = 50
 BOARD = "GET /v1/leaderboards/race"

@@ -17,9 +17,10 @@ import uuid
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from stage import Document, eventually
+from laureld import Document
 from twin.client import LENGTH, Client
 from twin.servers import Cluster, Standalone
+from waiting import eventually
 
 WORDS = ["Mona", "Turbo", "Zoë", "Drift", "Apex", "Kai", "Nitro", "Luna", "Ghost", "Viper", "Max", "Pixel", "Storm", "Fox", "Rally", "Nova"]
 TOP = "GET /v1/leaderboards/race/top?limit=100"

@@ -15,7 +15,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from log_traffic import MeteredCluster
-from stage import eventually
+from waiting import eventually
 
 GROWTH_MAX = 0.25
 BATCH = 100

@@ -5,7 +5,8 @@ import subprocess
 import sys
 from pathlib import Path
 
-from stage import PATIENCE, Child, run
+from processes import Child, run
+from waiting import PATIENCE
 
 from costs.node import BURSTS_PER_PASS, GameNode
 from costs.workloads import Workload

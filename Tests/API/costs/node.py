@@ -8,10 +8,12 @@ import re
 import signal
 from pathlib import Path
 
+from laureld import Document
+from player_tokens import SIGNING_KEYS, token
 from ports import free_port
-from stage import SIGNING_KEYS, Document, eventually, token
 from twin.client import LENGTH, Client
 from twin.servers import Standalone
+from waiting import eventually
 
 from costs.workloads import PLAYERS, QUOTA, RULES, WINDOWS, WORKLOADS, Workload, player, score
 

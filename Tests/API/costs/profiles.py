@@ -4,7 +4,8 @@ import collections
 import re
 from pathlib import Path
 
-from stage import Document, run
+from laureld import Document
+from processes import run
 
 from costs.node import BURSTS_PER_PASS, GameNode
 from costs.workloads import Workload

@@ -7,7 +7,7 @@ import uuid
 from collections.abc import Callable
 from dataclasses import dataclass
 
-from stage import token
+from player_tokens import token
 
 PLAYERS = 1000
 WINDOWS = [{"name": "weekly", "every": "week"}, {"name": "daily", "every": "day"}]

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from typing import Any
 
 import jsonschema
-from stage import Document
+from laureld import Document
 
 from described.description import API, STATUSES, Operation, parts, properties
 from described.messages import Answer

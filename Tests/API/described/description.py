@@ -4,7 +4,7 @@ import re
 from dataclasses import dataclass
 
 import yaml
-from stage import REPOSITORY, Document
+from laureld import REPOSITORY, Document
 
 API: Document = yaml.load((REPOSITORY / "docs/openapi.yaml").read_text(), yaml.CSafeLoader)
 ERRORS = (REPOSITORY / "docs/reference/errors.md").read_text()

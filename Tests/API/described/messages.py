@@ -6,7 +6,7 @@ import json
 from dataclasses import dataclass
 from typing import Any
 
-from stage import PATIENCE
+from waiting import PATIENCE
 
 
 @dataclass

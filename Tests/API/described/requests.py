@@ -5,7 +5,7 @@ from enum import Enum, auto
 from typing import Any
 from urllib.parse import quote
 
-from stage import Document
+from laureld import Document
 
 from described.description import API, Operation
 from described.messages import Request

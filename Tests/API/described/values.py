@@ -5,7 +5,7 @@ import random
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from stage import Document
+from laureld import Document
 
 from described.description import parts, properties
 

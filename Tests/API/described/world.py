@@ -7,7 +7,10 @@ from typing import Any
 from urllib.parse import quote
 
 from guests import LOST_GUEST, SIGN_IN, id_token
-from stage import PATIENCE, SECRET, Document, Stage, eventually, token
+from laureld import Document
+from player_tokens import SECRET, token
+from stage import Stage
+from waiting import PATIENCE, eventually
 
 from described.messages import Answer, Request
 

@@ -5,8 +5,8 @@ from datetime import UTC, datetime
 
 from pasting import paste
 from playwright.sync_api import Page
-from stage import eventually
 from test_account_pages import totp
+from waiting import eventually
 
 from first_day.service import Service
 from first_day.user import User

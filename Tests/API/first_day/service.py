@@ -12,9 +12,9 @@ from typing import NamedTuple
 
 from mailboxes import MailServer
 from ports import free_ports
-from stage import PATIENCE
 from stripe_stand_in import StripeStandIn
 from twin.servers import Standalone
+from waiting import PATIENCE
 
 
 class Balancer(ThreadingHTTPServer):

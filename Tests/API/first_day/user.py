@@ -1,7 +1,7 @@
 """Operates pages by their visible words. Subclasses film, picture or audit what the user sees."""
 
 from playwright.sync_api import Locator, Page
-from stage import PATIENCE
+from waiting import PATIENCE
 
 
 class User:

@@ -8,7 +8,7 @@ import tempfile
 import time
 from pathlib import Path
 
-from stage import BACKTRACES, PROGRAMS, REPOSITORY
+from laureld import BACKTRACES, PROGRAMS, REPOSITORY
 
 from fuzzer.campaign import Campaign
 from fuzzer.playback import finding_of, shortened

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from described.world import BOARDS
-from stage import Document
+from laureld import Document
 
 from fuzzer import calls, visits
 from fuzzer.extremes import DAY, Temper

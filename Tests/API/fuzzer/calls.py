@@ -14,7 +14,7 @@ from described import description
 from described.description import Operation
 from described.messages import Request
 from described.requests import escaped, text
-from stage import Document
+from laureld import Document
 from sweep import admin_routes, public_routes
 
 from fuzzer.extremes import Extremes, Temper

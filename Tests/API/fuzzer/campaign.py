@@ -7,7 +7,7 @@ import signal
 from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 
-from stage import BACKTRACES
+from laureld import BACKTRACES
 from sweep.clients import RedisClient
 from sweep.redis_syntax import commands
 

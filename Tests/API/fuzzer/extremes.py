@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from described.description import parts, properties
-from stage import Document
+from laureld import Document
 
 # Most arithmetic is on 64 bits, so those bounds are listed more often.
 INTEGERS = [0, 1, -1, *(sign * 2**bits + step for bits in (8, 16, 31, 32, 53, 62, 63) for sign in (1, -1) for step in (-2, -1, 0, 1)),

@@ -6,7 +6,8 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from guests import SIGN_IN, id_token
-from stage import SIGNING_KEYS, Document, token
+from laureld import Document
+from player_tokens import SIGNING_KEYS, token
 from sweep.clients import ErrorReply, NoResponseError, RedisClient, Response, bearer
 from sweep.html_forms import Form, Page
 

@@ -11,7 +11,8 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import NamedTuple
 
-from stage import REPOSITORY, run
+from laureld import REPOSITORY
+from processes import run
 
 MODULES = frozenset(path.name for path in REPOSITORY.glob("Sources/*/*"))
 HEADER = struct.Struct("II")

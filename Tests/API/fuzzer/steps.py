@@ -6,7 +6,7 @@ Text such as «cursor» stands for a value that only the node knows. It is repla
 from dataclasses import dataclass, field
 from typing import Any
 
-from stage import Document
+from laureld import Document
 
 JSON = "application/json"
 # How a script that repeats its command starts.

@@ -9,9 +9,9 @@ import tempfile
 from pathlib import Path
 from typing import Self
 
-from laureld import Laureld
-from stage import PATIENCE, PROGRAMS
+from laureld import PROGRAMS, Laureld
 from sweep.clients import HTTPClient, NoResponseError
+from waiting import PATIENCE
 
 SETTINGS = ["http=127.0.0.1:0", "admin=127.0.0.1:0", "redis=127.0.0.1:0", "shards=2", "webhook-allow=127.0.0.1",
             "attachment-bytes=1048576", "memory-bytes-max=67108864", "redis-reply-bytes-max=16777216", "redis-patience-seconds=3600"]

@@ -4,7 +4,8 @@ import base64
 import json
 from typing import Any
 
-from stage import SIGNING_KEYS, Document
+from laureld import Document
+from player_tokens import SIGNING_KEYS
 
 from fuzzer.extremes import Extremes
 

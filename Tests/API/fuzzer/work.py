@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from http import HTTPStatus
 from itertools import pairwise
 
-from stage import Document
+from laureld import Document
 
 from fuzzer.game import Game, Outcome
 from fuzzer.steps import JSON, Call, Pipeline, Step

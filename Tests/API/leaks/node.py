@@ -15,9 +15,10 @@ from http.server import HTTPServer
 from pathlib import Path
 
 from described.messages import Request
-from laureld import PATIENCE, SMALL_SEGMENTS, Laureld, on_free_ports
+from laureld import SMALL_SEGMENTS, Laureld, on_free_ports
 from sweep.clients import HTTPClient, RedisClient, Response
 from sweep.listeners import Listeners, Receiver
+from waiting import PATIENCE
 
 ADVANCE, FIRE_TIMERS, HEAP_BYTES, CHECKPOINT_BYTES = range(4)
 HOUR, DAY = 3600, 86400

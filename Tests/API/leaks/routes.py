@@ -12,7 +12,7 @@ from described.description import OPERATIONS as PUBLIC
 from described.description import Operation, parts
 from described.messages import Request
 from guests import id_token
-from stage import Document
+from laureld import Document
 from sweep.admin_routes import OPERATIONS as ADMIN
 from sweep.admin_routes import least_role
 from sweep.arguments import BODY, Arguments

@@ -7,7 +7,9 @@ from functools import cached_property
 from typing import Any
 
 from guests import SIGN_IN
-from stage import SIGNING_KEYS, SUM, Document
+from laureld import Document
+from player_tokens import SIGNING_KEYS
+from stage import SUM
 from sweep.boards import CONTEST, DEFINITION, PLAYER
 from sweep.clients import Response
 from sweep.html_forms import Form

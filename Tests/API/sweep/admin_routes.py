@@ -8,7 +8,9 @@ from typing import Any
 import yaml
 from described.description import Operation, operations
 from described.messages import Request
-from stage import REPOSITORY, Document, eventually, token
+from laureld import REPOSITORY, Document
+from player_tokens import token
+from waiting import eventually
 
 from sweep.arguments import Arguments
 from sweep.boards import PLAYER, Board, make_boards

@@ -10,7 +10,7 @@ from described.messages import Request
 from described.requests import Requests
 from described.values import Values
 from described.world import WORDS
-from stage import Document
+from laureld import Document
 
 BODY = "(body)"
 

@@ -2,7 +2,8 @@
 
 from typing import Any
 
-from stage import Document, eventually
+from laureld import Document
+from waiting import eventually
 
 from sweep.projects import Project
 

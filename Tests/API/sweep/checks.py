@@ -3,7 +3,8 @@
 import contextlib
 from collections.abc import Iterable, Iterator
 
-from stage import Document, eventually
+from laureld import Document
+from waiting import eventually
 
 from sweep.boards import RESIDENT, Board
 from sweep.clients import Response

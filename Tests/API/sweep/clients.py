@@ -8,8 +8,8 @@ from dataclasses import dataclass
 from typing import Any
 
 from described.messages import Request
-from stage import PATIENCE
 from twin.client import Client
+from waiting import PATIENCE
 
 
 class NoResponseError(AssertionError):

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from stage import token
+from player_tokens import token
 
 from sweep.boards import KINDS, PLAYER
 from sweep.projects import SCOPES, Project

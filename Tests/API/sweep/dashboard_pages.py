@@ -4,7 +4,7 @@ import base64
 
 from described.values import ODD_NUMBERS, ODD_TEXTS
 from guests import LOST_GUEST
-from stage import token
+from player_tokens import token
 
 from sweep.boards import PLAYER, Board, make_boards
 from sweep.checks import GRANTED, Checks

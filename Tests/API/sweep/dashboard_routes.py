@@ -3,7 +3,7 @@
 import re
 from functools import lru_cache
 
-from stage import REPOSITORY
+from laureld import REPOSITORY
 
 SOURCES = REPOSITORY / "Sources/Services/Dashboard"
 CODE = "\n".join(path.read_text() for path in sorted(SOURCES.rglob("*.swift")))

@@ -6,7 +6,8 @@ from typing import Any
 from urllib.parse import quote
 
 from guests import SIGN_IN
-from stage import SECRET, eventually
+from player_tokens import SECRET
+from waiting import eventually
 
 from sweep.clients import Response
 from sweep.html_forms import Form, link

@@ -5,7 +5,8 @@ import json
 from described.description import OPERATIONS, Operation
 from described.messages import Request
 from guests import LOST_GUEST, id_token
-from stage import Document, eventually
+from laureld import Document
+from waiting import eventually
 
 from sweep.arguments import BODY, Arguments
 from sweep.boards import PLAYER, Board, make_boards

@@ -5,7 +5,7 @@ from functools import cached_property
 from random import Random
 from typing import Any
 
-from stage import Document
+from laureld import Document
 
 from twin.entries import RefusedError, row_of
 from twin.guest_steps import GuestSteps

@@ -3,7 +3,7 @@
 import base64
 import json
 
-from stage import Document
+from laureld import Document
 
 from twin.entries import Entry, Score, row_of
 from twin.session import Session

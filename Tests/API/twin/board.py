@@ -4,7 +4,7 @@ from collections import Counter, defaultdict
 from collections.abc import Callable
 from datetime import date, datetime, timedelta
 
-from stage import Document
+from laureld import Document
 
 from twin.definitions import has_cars
 from twin.entries import Entry, RefusedError, Score, combine, ranked, rounded, row_of, written

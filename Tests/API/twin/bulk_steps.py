@@ -5,7 +5,7 @@ from collections import Counter
 from datetime import timedelta
 from functools import partial
 
-from stage import Document
+from laureld import Document
 
 from twin.board import SMALL_OPEN_SEASONS, SMALL_RUN_VALUES
 from twin.client import RETRIED, Lines

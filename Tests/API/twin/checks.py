@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Callable
 from functools import partial
 
-from stage import Document
+from laureld import Document
 
 from twin.attachments import Attachments
 from twin.comparison import difference

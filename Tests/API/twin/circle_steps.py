@@ -1,6 +1,6 @@
 """Steps of circles."""
 
-from stage import Document
+from laureld import Document
 
 from twin.friend_steps import FriendSteps
 from twin.friends import Circle

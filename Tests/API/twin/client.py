@@ -5,7 +5,8 @@ import re
 import socket
 import time
 
-from stage import PATIENCE, Document
+from laureld import Document
+from waiting import PATIENCE
 
 LENGTH = re.compile(rb"content-length: *(\d+)", re.IGNORECASE)
 RETRIED = ("unavailable", "overloaded")

@@ -5,7 +5,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from functools import partial
 
-from stage import Document
+from laureld import Document
 
 from twin.accounts import LOGINS
 from twin.client import RETRIED

@@ -3,7 +3,7 @@
 from dataclasses import replace
 from datetime import timedelta
 
-from stage import Document
+from laureld import Document
 
 from twin.closing import pass_time
 from twin.definitions import VALUES, changeable_rules, some

@@ -3,7 +3,7 @@
 from datetime import UTC, datetime, timedelta
 from random import Random
 
-from stage import Document
+from laureld import Document
 
 from twin.entries import text
 

@@ -7,7 +7,7 @@ from decimal import ROUND_HALF_UP, Decimal
 from functools import lru_cache
 from typing import Any
 
-from stage import Document
+from laureld import Document
 
 
 class RefusedError(Exception):

@@ -2,7 +2,7 @@
 
 import time
 
-from stage import Document
+from laureld import Document
 
 from twin.accounts import is_guest
 from twin.entries import row_of

@@ -3,7 +3,7 @@
 from collections import defaultdict
 from dataclasses import dataclass
 
-from stage import Document
+from laureld import Document
 
 from twin.comparison import difference
 from twin.entries import Score

@@ -2,7 +2,7 @@
 
 from functools import cached_property
 
-from stage import Document
+from laureld import Document
 
 from twin.accounts import LOGINS, Device
 from twin.anonymity_steps import ALIAS, AnonymitySteps, without_numbers

@@ -3,7 +3,7 @@
 from random import Random
 
 from guests import id_token
-from stage import Document
+from laureld import Document
 
 from twin.accounts import LOGINS, Device, is_guest
 from twin.erasure_steps import ErasureSteps

@@ -4,7 +4,7 @@ import contextlib
 import time
 from collections.abc import Callable
 
-from stage import Document
+from laureld import Document
 
 from twin.bulk_steps import BulkSteps
 from twin.concurrent_steps import ConcurrentSteps

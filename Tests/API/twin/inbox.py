@@ -5,7 +5,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from datetime import datetime
 
-from stage import Document
+from laureld import Document
 
 from twin.board import Board
 from twin.entries import Entries, Entry, Score, badness

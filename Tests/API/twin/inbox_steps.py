@@ -2,7 +2,7 @@
 
 from functools import cached_property
 
-from stage import Document
+from laureld import Document
 
 from twin.anonymity_steps import without_numbers
 from twin.comparison import difference

@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from functools import partial
 
-from stage import Document
+from laureld import Document
 
 from twin.closing import pass_time
 from twin.definitions import LEVELS, some

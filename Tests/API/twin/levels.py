@@ -2,7 +2,7 @@
 
 from datetime import datetime
 
-from stage import Document
+from laureld import Document
 
 from twin.entries import RefusedError, text
 

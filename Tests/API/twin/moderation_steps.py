@@ -1,6 +1,6 @@
 """A moderator's steps: bans, rules, reviews, strikes and exports."""
 
-from stage import Document
+from laureld import Document
 
 from twin.accounts import Bans
 from twin.entries import Score, written

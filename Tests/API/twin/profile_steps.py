@@ -3,7 +3,7 @@
 from functools import partial
 from random import Random
 
-from stage import Document
+from laureld import Document
 
 from twin.accounts import is_guest
 from twin.entries import RefusedError

@@ -5,7 +5,8 @@ import socket
 import struct
 import time
 
-from stage import PATIENCE, Document
+from laureld import Document
+from waiting import PATIENCE
 
 from twin.client import Client
 

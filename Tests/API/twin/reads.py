@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from fractions import Fraction
 from itertools import pairwise
 
-from stage import Document
+from laureld import Document
 
 from twin.board import Board
 from twin.entries import Entries, RefusedError, last_rank_within, ranked, row_of

@@ -4,7 +4,7 @@ import time
 from collections.abc import Callable
 from datetime import timedelta
 
-from stage import Document
+from laureld import Document
 
 from twin.closing import pass_time
 from twin.definitions import BUILDS, OPERATORS, TIES, some

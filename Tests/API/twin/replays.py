@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass, field
 
-from stage import Document
+from laureld import Document
 
 from twin.board import Board
 from twin.entries import Entry, Score, rounded, text

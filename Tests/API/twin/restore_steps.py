@@ -2,7 +2,7 @@
 
 from collections.abc import Callable
 
-from stage import Document
+from laureld import Document
 
 from twin.contest_steps import ContestSteps
 from twin.entries import RefusedError

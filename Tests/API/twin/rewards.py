@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from functools import cached_property
 
-from stage import Document
+from laureld import Document
 
 from twin.board import Board
 from twin.definitions import LEVELS

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from datetime import timedelta
 from functools import cached_property, partial
 
-from stage import Document
+from laureld import Document
 
 from twin.closing import pass_time
 from twin.comparison import difference

@@ -5,7 +5,7 @@ from collections import Counter
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from stage import Document
+from laureld import Document
 
 from twin.board import LATE, Board, in_season
 from twin.entries import Entries, Entry, RefusedError, Score, badness, rounded, text, written

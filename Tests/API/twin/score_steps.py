@@ -2,7 +2,7 @@
 
 from datetime import timedelta
 
-from stage import Document
+from laureld import Document
 
 from twin.checks import Checks
 from twin.definitions import BUILDS, LEVELS, VALUES, some

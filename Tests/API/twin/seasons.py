@@ -4,7 +4,7 @@ from dataclasses import dataclass, field
 from datetime import UTC, datetime, time, timedelta
 from zoneinfo import ZoneInfo
 
-from stage import Document
+from laureld import Document
 
 from twin.entries import text
 from twin.tables import Table

@@ -13,9 +13,10 @@ from functools import partial
 from pathlib import Path
 
 from failures import keep_logs
-from laureld import Laureld
+from laureld import PROGRAMS, REPOSITORY, Document, Laureld
 from ports import free_port, free_ports
-from stage import PATIENCE, PROGRAMS, REPOSITORY, Document, eventually, run
+from processes import run
+from waiting import PATIENCE, eventually
 
 from twin.client import Client
 

@@ -11,7 +11,9 @@ from random import Random
 from typing import Any
 
 from guests import SIGN_IN
-from stage import PATIENCE, SECRET, Document, token
+from laureld import Document
+from player_tokens import SECRET, token
+from waiting import PATIENCE
 
 from twin.accounts import Accounts, Bans
 from twin.board import Board

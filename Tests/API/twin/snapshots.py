@@ -2,7 +2,7 @@
 
 from datetime import datetime
 
-from stage import Document
+from laureld import Document
 
 from twin.events import Journal
 from twin.reviews import Moderation

@@ -11,8 +11,10 @@ from pathlib import Path
 from typing import Any
 
 import redis
+from laureld import Document
 from ports import free_port, free_ports
-from stage import PATIENCE, Child, Document, eventually
+from processes import Child
+from waiting import PATIENCE, eventually
 
 from twin.client import Client
 from twin.servers import Standalone

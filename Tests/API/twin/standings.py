@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Container
 
-from stage import Document
+from laureld import Document
 
 from twin.board import Board
 from twin.entries import badness

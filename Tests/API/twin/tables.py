@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Container, Iterable
 from dataclasses import dataclass, field, replace
 
-from stage import Document
+from laureld import Document
 
 from twin.entries import Entries, Entry, Score, combine, ranked
 

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from stage import Document
+from laureld import Document
 
 from twin.entries import RefusedError
 from twin.seasons import Season, Window

@@ -5,7 +5,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from stage import Document
+from laureld import Document
 
 from twin.entries import RefusedError, reaches, row_of, text
 from twin.seasons import Season, Window

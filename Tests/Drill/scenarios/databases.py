@@ -4,8 +4,8 @@ import contextlib
 
 from drill import Drill, on_own_stage
 from ports import free_port
+from processes import run
 from shared_cluster import post
-from stage import run
 from twin.servers import Cluster
 
 

@@ -19,7 +19,8 @@ import yaml
 from grafana_foundation_sdk.cog.encoder import JSONEncoder
 from grafana_foundation_sdk.cog.plugins import register_default_plugins
 from grafana_foundation_sdk.models.dashboard import Dashboard
-from laureld import PATIENCE, Laureld, on_free_ports
+from laureld import Laureld, on_free_ports
+from waiting import PATIENCE
 from watching import FILES, ROOT, Prometheus, fetch, until
 
 

@@ -5,6 +5,7 @@ import http.client
 import json
 import os
 import re
+import shutil
 import subprocess
 import tempfile
 import time
@@ -13,10 +14,15 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any, Self
 
+from waiting import PATIENCE
+
+Document = dict[str, Any]
 REPOSITORY = Path(__file__).resolve().parents[2]
 PROGRAMS = Path(os.environ.get("TEST_PROGRAMS", REPOSITORY / ".build-release/bin"))
-PATIENCE = int(os.environ.get("SDK_PATIENCE", "120"))
 SMALL_SEGMENTS = f"log-segment-bytes={16 << 20}"
+BACKTRACER = Path(shutil.which("swift") or "/usr/bin/swift").resolve().parents[1] / "libexec/swift/linux/swift-backtrace"
+# The environment of a node that writes a backtrace when it crashes, which takes some seconds.
+BACKTRACES = {"SWIFT_BACKTRACE": f"enable=yes,color=no,interactive=no,threads=crashed,symbolicate=fast,swift-backtrace={BACKTRACER}"}
 # The words before each listener's address in a node's output.
 LISTENERS = {"http": "Laurel listens on", "admin": "Laurel is administered on", "redis": "Laurel speaks Redis on",
              "telemetry": "Metrics are at"}

@@ -11,12 +11,12 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
-import waiting
 from laureld import PROGRAMS, SMALL_SEGMENTS, Laureld, on_free_ports
+from player_tokens import SIGNING_KEYS, token
 from settings_forms import filled
 from sweep.clients import Response, bearer
 from visitors import Visitor
-from waiting import PATIENCE
+from waiting import PATIENCE, eventually
 
 NUMBERS = itertools.count()
 FLOODER, NEIGHBOUR = "127.0.0.2", "127.0.0.3"
@@ -102,8 +102,8 @@ class Protection(unittest.TestCase):
         self.assertEqual(self.report("players", "user", "refused"), [[blocked, 1]])
 
     def test_a_player_who_only_reads_can_be_blocked(self) -> None:
-        self.admin("PATCH", "settings", {"player_tokens": stage.SIGNING_KEYS})
-        read = ("GET /v1/leaderboards/race/top", stage.token("reader", project=self.game))
+        self.admin("PATCH", "settings", {"player_tokens": SIGNING_KEYS})
+        read = ("GET /v1/leaderboards/race/top", token("reader", project=self.game))
         self.assertEqual(self.send(*read).status, 200)
         self.owner.submit(f"/p/{self.game}/player?user=reader", do="block")
         self.assertEqual(self.send(*read).code, "player_blocked")
@@ -136,7 +136,7 @@ class Protection(unittest.TestCase):
             client.request("GET", f"/b/{self.game}/live")
             stream = client.getresponse()
             self.admin("PATCH", "settings", {"denied_addresses": [FLOODER]})
-            waiting.eventually(lambda: self.report("addresses", "refused") != [[0]])
+            eventually(lambda: self.report("addresses", "refused") != [[0]])
             self.assertIn(b"entries", stream.read())
 
     def test_the_form_changes_only_what_was_typed(self) -> None:

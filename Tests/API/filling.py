@@ -4,7 +4,7 @@ import base64
 import json
 import random
 
-from twin.client import Client
+from client import Client
 
 
 def submit(client: Client, board: str, seed: int, count: int = 500) -> bool:

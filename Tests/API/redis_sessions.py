@@ -8,11 +8,11 @@ import uuid
 from pathlib import Path
 from typing import Any
 
+from connections import RedisClient
 from laureld import Document
 from ports import free_port, free_ports
 from processes import Child
-from sweep.clients import RedisClient
-from twin.servers import Standalone
+from servers import Standalone
 from waiting import eventually
 
 

@@ -3,8 +3,8 @@
 from collections.abc import Iterator
 from typing import Any
 
+from html_forms import Form, Page, link
 from sweep.admin_routes import API
-from sweep.html_forms import Form, Page, link
 from visitors import Visitor
 
 

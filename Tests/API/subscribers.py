@@ -9,9 +9,9 @@ from pathlib import Path
 from typing import Any
 
 from configured import ConfiguredTest
+from connections import HTTPClient, Response
 from laureld import PROGRAMS, REPOSITORY
 from processes import run
-from sweep.clients import HTTPClient, Response
 from visitors import Visitor
 from waiting import eventually
 

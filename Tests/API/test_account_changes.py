@@ -3,8 +3,8 @@
 import contextlib
 import sqlite3
 
+from connections import Response
 from mailboxes import MailServer
-from sweep.clients import Response
 from test_account_pages import FACTOR, OTHER, OWNER, PASSWORD, VIEWER, AccountPagesTest, find
 from visitors import Visitor
 

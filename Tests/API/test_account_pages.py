@@ -9,11 +9,11 @@ import sqlite3
 import time
 
 from configured import ConfiguredTest
+from connections import Response
 from described.values import ODD_TEXTS
+from html_forms import Form, Page
 from mailboxes import MailServer
 from processes import run
-from sweep.clients import Response
-from sweep.html_forms import Form, Page
 from visitors import Visitor
 
 OWNER, VIEWER = "owner@example.com", "viewer@example.com"

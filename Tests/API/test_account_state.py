@@ -6,10 +6,10 @@ from functools import cached_property
 
 from laureld import Document
 from ports import free_ports
+from servers import Cluster
 from test_account_pages import FACTOR, MEMBERS, OTHER, OWNER, PASSWORD, VIEWER, find, shown, totp
 from test_restores import passed_moment
 from test_shipping import Shipping
-from twin.servers import Cluster
 from visitors import Visitor
 from waiting import eventually
 

@@ -10,14 +10,14 @@ from pathlib import Path
 from typing import Any
 
 import redis
+from client import Client
+from connections import HTTPClient
+from html_forms import Form, Page, link
 from laureld import PROGRAMS, Document
 from ports import free_port
 from processes import run
+from servers import Cluster, Standalone
 from stage import SUM
-from sweep.clients import HTTPClient
-from sweep.html_forms import Form, Page, link
-from twin.client import Client
-from twin.servers import Cluster, Standalone
 from twin.sorted_sets import SetHistory
 from waiting import PATIENCE, eventually
 

@@ -7,10 +7,10 @@ import tempfile
 import unittest
 from pathlib import Path
 
+from client import Client
 from filling import submit
 from laureld import PROGRAMS, Document
-from twin.client import Client
-from twin.servers import Cluster
+from servers import Cluster
 from waiting import PATIENCE, eventually
 
 

@@ -7,11 +7,11 @@ import json
 import time
 from collections.abc import Callable, Iterator
 
-from described.messages import Request
+from connections import HTTPClient, RedisClient, Response, bearer
+from html_forms import link
+from http_messages import Request
 from player_tokens import SECRET
 from players import SIGNER
-from sweep.clients import HTTPClient, RedisClient, Response, bearer
-from sweep.html_forms import link
 from test_account_pages import FACTOR, OWNER, PASSWORD, AccountPagesTest, find, shown, totp
 from test_single_sign_on import StandInTest
 from waiting import eventually

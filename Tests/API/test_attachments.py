@@ -13,12 +13,12 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import urlencode
 
+from client import Client
 from laureld import PROGRAMS, Document
 from player_tokens import SECRET, token
 from processes import run
 from restartable import NodeTest
-from twin.client import Client
-from twin.servers import Cluster
+from servers import Cluster
 from waiting import PATIENCE, eventually
 
 MIB = 1 << 20

@@ -3,8 +3,8 @@
 import contextlib
 import sqlite3
 
+from html_forms import Form
 from stage import Stage
-from sweep.html_forms import Form
 from sweep.listeners import Listeners
 from waiting import eventually
 

@@ -11,12 +11,12 @@ from pathlib import Path
 from unittest import mock
 
 import redis
+from client import Client
 from laureld import PROGRAMS, Document
 from ports import free_port
 from test_history_storage import WithPostgres
 from test_replays import ReplayTest, by
 from test_strikes import WEEKS, StrikeTest
-from twin.client import Client
 from waiting import PATIENCE, eventually
 
 

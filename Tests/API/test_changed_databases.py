@@ -11,11 +11,11 @@ import tempfile
 import unittest
 from pathlib import Path
 
+from client import Client
 from laureld import Document
 from ports import free_port
 from processes import run
-from twin.client import Client
-from twin.servers import Cluster, Standalone
+from servers import Cluster, Standalone
 from waiting import PATIENCE, eventually
 
 OWNER = "postgres" if os.getuid() == 0 else None

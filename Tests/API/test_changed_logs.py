@@ -7,11 +7,11 @@ import tempfile
 import unittest
 from pathlib import Path
 
+from client import Client
 from laureld import Document
 from log_traffic import MeteredCluster
 from processes import run
-from twin.client import Client
-from twin.servers import Standalone, probe
+from servers import Standalone, probe
 from waiting import PATIENCE, eventually
 
 SCORE = {"leaderboard": "race", "user": "ann", "score": 1}

@@ -6,11 +6,11 @@ import urllib.request
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
+from connections import HTTPClient
+from html_forms import Form, Page, link
 from laureld import Document
 from restartable import DAY, BoardTest
 from stage import SUM
-from sweep.clients import HTTPClient
-from sweep.html_forms import Form, Page, link
 from waiting import PATIENCE, eventually
 
 PRIZES: Document = {"now": "2031-03-03T12:00:00Z", "windows": [{"name": "day", "every": "day"}], "rewards": [{"name": "gold", "rank": 1}]}

@@ -16,11 +16,11 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any
 
+from client import Client
 from laureld import Document
 from player_tokens import SIGNING_KEYS, token
 from ports import free_ports
-from twin.client import Client
-from twin.servers import Cluster
+from servers import Cluster
 from waiting import PATIENCE, eventually
 
 NODES = range(3)

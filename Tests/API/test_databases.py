@@ -4,10 +4,10 @@ import contextlib
 import random
 import re
 
+from client import Client
 from laureld import PROGRAMS
 from processes import run
 from redis_sessions import Session, SessionTest
-from twin.client import Client
 from waiting import eventually
 
 # @ is a random key, and # a random database.

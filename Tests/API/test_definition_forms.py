@@ -3,10 +3,10 @@
 import html
 import re
 
+from connections import Response
+from html_forms import Form, Page, link
 from laureld import Document
 from stage import Stage
-from sweep.clients import Response
-from sweep.html_forms import Form, Page, link
 from sweep.listeners import Listeners
 from sweep.projects import Project
 

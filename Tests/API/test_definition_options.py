@@ -8,10 +8,10 @@ import subprocess
 from decimal import ROUND_HALF_UP, Decimal
 
 import redis
+from html_forms import Form, Page
 from laureld import PROGRAMS, Document
 from restartable import NodeTest
 from stage import Stage
-from sweep.html_forms import Form, Page
 from sweep.listeners import Listeners
 from waiting import PATIENCE
 

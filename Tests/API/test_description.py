@@ -11,10 +11,10 @@ from http.client import HTTPException
 
 from described.checker import gaps
 from described.description import OPERATIONS, Operation
-from described.messages import Answer
 from described.requests import Manner, Requests
 from described.values import Values
 from described.world import World
+from http_messages import Answer
 from laureld import Document
 from stage import Stage
 

@@ -7,10 +7,10 @@ import shutil
 from concurrent.futures import ThreadPoolExecutor
 
 from guests import SIGN_IN, id_token
+from html_forms import Form, Page, link
 from laureld import PROGRAMS, Document
 from players import PlayerTest
 from processes import run
-from sweep.html_forms import Form, Page, link
 from waiting import PATIENCE
 
 VALID, ENDED = (None, None), ("invalid_api_key", "invalid_device_secret")

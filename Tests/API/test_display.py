@@ -12,8 +12,8 @@ from typing import Any
 
 from configured import ConfiguredTest
 from guests import SIGN_IN, id_token
+from html_forms import Form, Page, link
 from laureld import PROGRAMS, REPOSITORY
-from sweep.html_forms import Form, Page, link
 from waiting import PATIENCE, eventually
 
 LAP = {"type": "integer", "order": "asc", "format": "duration_ms"}

@@ -17,7 +17,7 @@ from buckets import environment_for
 from laureld import PROGRAMS, REPOSITORY
 from ports import free_port, free_ports
 from processes import run
-from twin.servers import Cluster, probe
+from servers import Cluster, probe
 from waiting import PATIENCE, eventually
 
 

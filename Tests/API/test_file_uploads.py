@@ -7,7 +7,7 @@ import json
 import re
 import zipfile
 
-from sweep.html_forms import Form, Page, link
+from html_forms import Form, Page, link
 from test_display import HOME, LAP, DisplayTest
 from test_imports import CLEAN, RECORDS, REFUSED, ROWS, SHEET, workbook
 from waiting import eventually

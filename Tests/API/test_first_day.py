@@ -7,7 +7,7 @@ from first_day.service import service
 from first_day.user import User
 from pages import FIRST_VIEW_BYTES, FIRST_VIEW_REQUESTS, each_look, flaws, keep_axe, launch, unreachable
 from playwright.sync_api import Page, sync_playwright
-from twin.servers import Cluster, Standalone
+from servers import Cluster, Standalone
 
 SIZES = "['navigation', 'resource'].flatMap(type => performance.getEntriesByType(type))" \
     ".filter(entry => entry.initiatorType !== 'fetch').map(entry => entry.encodedBodySize)"

@@ -7,10 +7,10 @@ import tempfile
 import unittest
 from pathlib import Path
 
+from client import Client
 from filling import fill, submit
 from laureld import PROGRAMS, SMALL_SEGMENTS, Document, Laureld, on_free_ports
 from processes import run
-from twin.client import Client
 from waiting import eventually
 
 

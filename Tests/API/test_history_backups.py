@@ -13,14 +13,14 @@ import unittest
 from base64 import b64decode
 from pathlib import Path
 
+from client import Client
 from laureld import PROGRAMS, Document
 from processes import run
+from servers import Cluster, Standalone
 from stage import SUM
 from test_history_storage import WithPostgres
 from test_outlets import Publishing, Receiver
 from test_restores import passed_moment
-from twin.client import Client
-from twin.servers import Cluster, Standalone
 from waiting import PATIENCE, eventually
 
 ENDPOINTS = "/projects/default/endpoints"

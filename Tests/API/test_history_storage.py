@@ -12,11 +12,11 @@ import uuid
 from pathlib import Path
 
 import score_blocks
+from client import Client
 from laureld import REPOSITORY, Document
 from ports import free_port
+from servers import Cluster, Standalone
 from stage import SUM
-from twin.client import Client
-from twin.servers import Cluster, Standalone
 from waiting import PATIENCE, eventually
 
 COUNT = 8000

@@ -10,11 +10,11 @@ import unittest
 from collections.abc import Callable
 from pathlib import Path
 
+from client import Client
 from laureld import PROGRAMS, Document
 from processes import run
+from servers import Cluster
 from test_outlets import Handler, Receiver
-from twin.client import Client
-from twin.servers import Cluster
 from visitors import Visitor
 from waiting import eventually
 

@@ -7,10 +7,10 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 import test_history_storage
+from client import Client
 from laureld import Document
+from servers import Standalone
 from test_strikes import StrikeTest
-from twin.client import Client
-from twin.servers import Standalone
 from waiting import eventually
 
 

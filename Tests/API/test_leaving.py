@@ -3,10 +3,10 @@
 import re
 import subprocess
 
+from html_forms import Page
 from laureld import PROGRAMS
 from mailboxes import MailServer
 from movable_clock import DAY, MovableClock
-from sweep.html_forms import Page
 from test_account_pages import PASSWORD, AccountPagesTest
 from test_payments import StripeTest
 from test_player_data import DataTest

@@ -9,10 +9,10 @@ from typing import Any
 import test_chat
 import test_display
 import test_outlets
+from client import Client
 from configured import ConfiguredTest
 from laureld import Document
 from processes import run
-from twin.client import Client
 from waiting import PATIENCE, eventually
 
 TRIAL = {"id": "trial", "columns": [{"name": "time", "type": "integer", "order": "asc"}], "dimensions": [{"name": "track", "of": "run"}]}

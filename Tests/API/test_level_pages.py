@@ -1,8 +1,8 @@
 """Levels and overall standings in the dashboard and on public pages."""
 
+from html_forms import Form
 from pages import each_look, flaws, launch
 from playwright.sync_api import expect, sync_playwright
-from sweep.html_forms import Form
 from test_display import BOARD, HARBOUR, HOME, PAGE, DisplayTest
 from waiting import PATIENCE, eventually
 

@@ -8,10 +8,10 @@ import tempfile
 import unittest
 from pathlib import Path
 
+from client import Client
 from laureld import PROGRAMS, REPOSITORY
 from ports import free_ports
 from processes import Child, run
-from twin.client import Client
 from waiting import PATIENCE, eventually
 
 

@@ -12,11 +12,11 @@ import unittest
 from pathlib import Path
 from typing import Any, NamedTuple
 
+from html_forms import Form, Page
 from identity_providers import PRESETS, STEAM_KEY, Providers, SigningKey, encode
 from laureld import PROGRAMS
 from player_tokens import SIGNING_KEYS, token
-from sweep.html_forms import Form, Page
-from twin.servers import Cluster, Standalone
+from servers import Cluster, Standalone
 from waiting import PATIENCE, eventually
 
 NUMBERS = itertools.count()

@@ -13,7 +13,7 @@ from laureld import PROGRAMS, Document
 from mailboxes import PASSWORD, MailServer
 from ports import free_ports
 from processes import run
-from twin.servers import Cluster
+from servers import Cluster
 from visitors import Visitor
 from waiting import PATIENCE, eventually
 

@@ -5,10 +5,10 @@ import re
 import sqlite3
 from datetime import UTC, datetime, timedelta
 
+from client import Client
 from laureld import PROGRAMS, Document
 from processes import run
 from test_account_pages import MEMBERS, PASSWORD, AccountPagesTest, find, shown
-from twin.client import Client
 
 
 def in_days(days: int) -> str:

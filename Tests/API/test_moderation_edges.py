@@ -5,11 +5,11 @@ import json
 import sqlite3
 from typing import Any
 
-from described.messages import Request
+from connections import HTTPClient
+from html_forms import Form
+from http_messages import Request
 from laureld import Document
 from stage import SUM
-from sweep.clients import HTTPClient
-from sweep.html_forms import Form
 from test_strikes import W10, WEEKS, StrikeTest
 from waiting import PATIENCE, eventually
 

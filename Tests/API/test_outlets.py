@@ -10,11 +10,11 @@ import threading
 import uuid
 from typing import Any
 
+from client import Client
 from configured import ConfiguredTest
 from laureld import PROGRAMS, Document
 from processes import run
-from twin.client import Client
-from twin.servers import Cluster
+from servers import Cluster
 from waiting import PATIENCE, eventually
 
 ALLOW = "webhook-allow=127.0.0.1"

@@ -5,9 +5,9 @@ import json
 import selectors
 import time
 
+from client import LENGTH, Client
 from configured import ConfiguredTest
 from laureld import Document
-from twin.client import LENGTH, Client
 from waiting import PATIENCE, eventually
 
 SUBMIT = "POST /v1/scores/update"

@@ -11,10 +11,10 @@ from pathlib import Path
 from typing import ClassVar
 
 import test_history_storage
+from client import Client
 from laureld import PROGRAMS, Document
+from servers import Standalone
 from stage import SUM
-from twin.client import Client
-from twin.servers import Standalone
 from visitors import Visitor
 from waiting import PATIENCE, eventually
 

@@ -10,13 +10,13 @@ from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from pathlib import Path
 
+from client import Client
 from laureld import PROGRAMS, Document
 from ports import free_port, free_ports
 from processes import run
 from redis import Redis
+from servers import Cluster, Standalone
 from stage import SUM
-from twin.client import Client
-from twin.servers import Cluster, Standalone
 from waiting import PATIENCE, eventually
 
 BOARDS = ["a", "b", "coins", "wins"]

@@ -7,12 +7,12 @@ import sqlite3
 import tempfile
 from pathlib import Path
 
+from client import Client
 from laureld import Document
 from ports import free_port
 from processes import run
+from servers import Cluster, Standalone
 from test_shipping import Shipping
-from twin.client import Client
-from twin.servers import Cluster, Standalone
 from waiting import PATIENCE, eventually
 
 TABLES = ("plans", "tenants", "projects", "api_keys", "audit_log", "revision_counter")

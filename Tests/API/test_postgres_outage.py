@@ -8,10 +8,10 @@ import urllib.request
 from pathlib import Path
 from unittest import mock
 
+from client import Client
 from laureld import Document
 from ports import free_port
-from twin.client import Client
-from twin.servers import Cluster, Standalone
+from servers import Cluster, Standalone
 from waiting import PATIENCE, eventually
 
 TOP = "GET /v1/leaderboards/race/top"

@@ -10,11 +10,11 @@ from pathlib import Path
 from typing import Any
 
 import test_streams
+from client import Client
 from laureld import PROGRAMS, SMALL_SEGMENTS, Document, Laureld, on_free_ports
 from players import PlayerTest, player
 from processes import run
 from stage import SUM
-from twin.client import Client
 from waiting import PATIENCE, eventually
 
 PROFILE = {"name": "Zelda", "country": "QZ", "avatar": "fox-3.png", "tag": "<OWL>"}

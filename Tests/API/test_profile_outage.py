@@ -5,11 +5,11 @@ import tempfile
 import unittest
 from pathlib import Path
 
+from client import Client
 from laureld import Document
 from player_tokens import token
 from players import SIGNER
-from twin.client import Client
-from twin.servers import Cluster
+from servers import Cluster
 from waiting import eventually
 
 DIRECTORY_SHARD = 3

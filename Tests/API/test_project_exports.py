@@ -11,10 +11,10 @@ from pathlib import Path
 
 import redis
 import test_cluster_limits
+from client import Client
 from guests import SIGN_IN, id_token
 from laureld import REPOSITORY, Document
 from test_player_data import CUP, LEAVER, MAIL, RACE, DataTest
-from twin.client import Client
 from waiting import PATIENCE, eventually
 
 EXPORT = "/admin/v1/projects/game/export"

@@ -11,10 +11,10 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
+from connections import Response, bearer
 from laureld import PROGRAMS, SMALL_SEGMENTS, Laureld, on_free_ports
 from player_tokens import SIGNING_KEYS, token
 from settings_forms import filled
-from sweep.clients import Response, bearer
 from visitors import Visitor
 from waiting import PATIENCE, eventually
 

@@ -5,8 +5,8 @@ import signal
 
 import redis
 from redis_sessions import SessionTest
+from servers import Cluster
 from test_databases import compare_databases
-from twin.servers import Cluster
 from waiting import PATIENCE, eventually
 
 # The number of a connection, and its pipeline.

@@ -9,7 +9,7 @@ from pathlib import Path
 
 from laureld import Document
 from player_tokens import SIGNING_KEYS, token
-from twin.servers import Standalone
+from servers import Standalone
 from waiting import PATIENCE, eventually
 
 RATE = {"requests": 1, "seconds": 600, "burst": 100}

@@ -7,9 +7,9 @@ import unittest
 from pathlib import Path
 from typing import Any
 
+from connections import ErrorReply, HTTPClient, RedisClient
 from ports import free_ports
-from sweep.clients import ErrorReply, HTTPClient, RedisClient
-from twin.servers import Standalone
+from servers import Standalone
 
 LIMIT = 1 << 20
 VALUE = "v" * 100_000

@@ -1,7 +1,7 @@
 """Leaderboards as keys of the Redis protocol, and projects whose keys are in one shard."""
 
+from html_forms import Form
 from stage import Stage
-from sweep.html_forms import Form
 from sweep.listeners import Listeners
 from waiting import eventually
 

@@ -9,14 +9,14 @@ import threading
 import unittest
 from pathlib import Path
 
+from client import Client
 from laureld import PROGRAMS, Document
 from processes import run
+from servers import Standalone
 from stage import SUM
 from test_history_storage import WithPostgres
 from test_outlets import Receiver
 from test_restores import Restorable, RestorableCluster, passed_moment
-from twin.client import Client
-from twin.servers import Standalone
 from waiting import PATIENCE, eventually
 
 NOTICE = "This installation is a copy"

@@ -18,13 +18,13 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 import score_blocks
+from client import Client
 from laureld import PROGRAMS, Document
 from ports import free_port
 from processes import run
 from redis import Redis
+from servers import Cluster, Standalone
 from stage import SUM
-from twin.client import Client
-from twin.servers import Cluster, Standalone
 from waiting import PATIENCE, eventually
 
 BOARDS = ["a", "b", "coins", "gems", "wins"]

@@ -14,14 +14,14 @@ from typing import Any
 from urllib.parse import quote
 from urllib.request import Request, urlopen
 
+from client import Client
 from configured import ConfiguredTest
 from laureld import PROGRAMS
 from player_tokens import token
 from processes import run
+from servers import Cluster
 from stage import SUM, Stage
 from test_imports import workbook
-from twin.client import Client
-from twin.servers import Cluster
 from waiting import PATIENCE, eventually
 
 USERS = ["Total", "Summer", "1E+10", "007", "=1+1", "'=x", "a;b", ' "q" ', "名😀", "é", "e\u0301", "#N/A", "user", "null", "1,5", "-1"]

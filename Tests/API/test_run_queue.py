@@ -5,11 +5,11 @@ import os
 import re
 from unittest import mock
 
+from html_forms import Page
 from pages import flaws, launch
 from player_tokens import token
 from playwright.sync_api import sync_playwright
 from stage import Stage
-from sweep.html_forms import Page
 from visitors import Visitor
 from waiting import PATIENCE, eventually
 

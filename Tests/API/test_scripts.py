@@ -13,12 +13,12 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
+from client import Client
+from connections import ErrorReply, RedisClient
 from laureld import PROGRAMS
 from ports import free_ports
 from processes import run
-from sweep.clients import ErrorReply, RedisClient
-from twin.client import Client
-from twin.servers import Cluster, Standalone
+from servers import Cluster, Standalone
 from waiting import eventually
 
 CALL = "return redis.call(unpack(ARGV))"

@@ -18,8 +18,8 @@ from pasting import paste
 from playwright.sync_api import sync_playwright
 from ports import free_port
 from processes import run
+from servers import Cluster, Standalone
 from stage import SUM
-from twin.servers import Cluster, Standalone
 from waiting import PATIENCE, eventually
 
 STUDIO, GAME, SLUG = "Quillfeather Games", "Marzipan Rally", "quillfeather-cup"

@@ -15,12 +15,12 @@ import unittest
 from pathlib import Path
 from typing import Any
 
+from connections import Response, bearer
+from html_forms import Page, link
 from laureld import REPOSITORY, SMALL_SEGMENTS, Laureld, on_free_ports
 from settings_forms import changes, fields_of, filled
-from sweep.clients import Response, bearer
 from sweep.dashboard_pages import RANKS, least_role
 from sweep.dashboard_routes import PAGES
-from sweep.html_forms import Page, link
 from visitors import Visitor
 from waiting import PATIENCE
 

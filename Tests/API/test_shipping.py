@@ -16,11 +16,11 @@ from datetime import UTC, datetime
 from functools import partial
 from pathlib import Path
 
+from client import Client
 from laureld import PROGRAMS, REPOSITORY, Document
 from processes import run
+from servers import Cluster, Standalone
 from test_restores import BOARDS, passed_moment
-from twin.client import Client
-from twin.servers import Cluster, Standalone
 from waiting import PATIENCE, eventually
 
 

@@ -4,12 +4,12 @@ import re
 import sys
 from concurrent.futures import ThreadPoolExecutor
 
+from connections import Response
 from described.values import ODD_TEXTS
 from laureld import Document
 from mailboxes import MailServer
 from pasting import snippets
 from processes import run
-from sweep.clients import Response
 from test_account_pages import OWNER, VIEWER, AccountPagesTest, find, shown
 
 STUDIO = 'Fish & <b>"Games"'

@@ -13,12 +13,12 @@ from urllib.parse import quote, urlsplit
 
 import openid_providers
 from configured import ConfiguredTest
+from connections import Response
+from html_forms import link
 from identity_providers import SigningKey, openssl
 from laureld import PROGRAMS, Document
 from openid_providers import CLIENT_ID, CLIENT_SECRET, StandIn
 from processes import Child
-from sweep.clients import Response
-from sweep.html_forms import link
 from test_account_pages import totp
 from visitors import Visitor
 from waiting import PATIENCE

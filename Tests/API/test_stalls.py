@@ -8,9 +8,9 @@ from pathlib import Path
 from typing import Any
 
 from configured import ConfiguredTest
+from connections import RedisClient
 from laureld import PROGRAMS, on_free_ports
 from processes import run
-from sweep.clients import RedisClient
 from waiting import eventually
 
 

@@ -9,12 +9,12 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
 import score_blocks
+from html_forms import Form
 from laureld import PROGRAMS, Document
 from player_tokens import token
 from processes import run
 from restartable import NodeTest
 from stage import SUM, Stage
-from sweep.html_forms import Form
 from sweep.listeners import Listeners
 from waiting import PATIENCE, eventually
 

@@ -4,10 +4,10 @@ import contextlib
 import os
 import subprocess
 
+from connections import HTTPClient
+from html_forms import Form, Page, link
 from laureld import PROGRAMS, Document
 from stage import SUM
-from sweep.clients import HTTPClient
-from sweep.html_forms import Form, Page, link
 from test_strikes import W10, WEEKS, StrikeTest
 from waiting import PATIENCE
 

@@ -8,11 +8,11 @@ import os
 import socket
 from unittest import mock
 
+from connections import HTTPClient, NoResponseError, Response
 from stage import Stage
 from sweep.admin_routes import AdminRoutes
 from sweep.boards import RESIDENT, Board
 from sweep.checks import GRANTED, Checks
-from sweep.clients import HTTPClient, NoResponseError, Response
 from sweep.dashboard_pages import DashboardPages
 from sweep.listeners import Listeners
 from sweep.projects import PROJECTS, Project

@@ -5,7 +5,7 @@ import itertools
 import json
 from concurrent.futures import ThreadPoolExecutor
 
-from sweep.clients import RedisClient
+from connections import RedisClient
 from test_file_uploads import UploadTest
 from waiting import eventually
 

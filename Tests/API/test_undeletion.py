@@ -5,11 +5,11 @@ from datetime import datetime
 from typing import Any
 from urllib.parse import quote
 
+from connections import HTTPClient
+from html_forms import Form, Page, link
 from laureld import Document
 from restartable import NodeTest
 from stage import SUM
-from sweep.clients import HTTPClient
-from sweep.html_forms import Form, Page, link
 from waiting import eventually
 
 PRIZES: Document = {"now": "2031-03-05T12:00:00Z", "windows": [{"name": "week", "every": "week"}],

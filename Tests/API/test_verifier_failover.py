@@ -3,10 +3,10 @@
 import contextlib
 import threading
 
+from client import Client
 from laureld import Document
 from test_jobs import ClusterTest, Sending, slowly
 from test_verifier import Verifier
-from twin.client import Client
 from waiting import eventually
 
 BOARDS = [f"race-{number}" for number in range(12)]

@@ -5,7 +5,7 @@ import re
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
-from sweep.html_forms import Form, Page, link
+from html_forms import Form, Page, link
 from test_display import BOARD, HOME, PAGE, DisplayTest
 from waiting import eventually
 

@@ -12,9 +12,9 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from buckets import S3Server
+from client import Client
 from laureld import PROGRAMS, Document
-from twin.client import Client
-from twin.servers import Standalone
+from servers import Standalone
 from waiting import eventually
 
 SUM = [{"name": "xp", "type": "integer", "operator": "sum"}]

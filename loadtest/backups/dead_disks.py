@@ -14,8 +14,8 @@ from concurrent.futures import ThreadPoolExecutor
 
 from backed_up import SUM, BackedUp, running
 from buckets import S3Server
+from client import Client
 from laureld import Document
-from twin.client import Client
 from waiting import eventually
 
 LOSS_SECONDS_MAX = 5

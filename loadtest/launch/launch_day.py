@@ -21,7 +21,7 @@ from pathlib import Path
 
 from laureld import PROGRAMS, Document
 from processes import run
-from twin.servers import Cluster, Standalone
+from servers import Cluster, Standalone
 from waiting import eventually
 
 SAMPLES = 10

@@ -19,9 +19,9 @@ from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from pathlib import Path
 
+from client import Client
 from launch_day import OneNode, ThreeNodes
 from laureld import PROGRAMS, Document
-from twin.client import Client
 from waiting import eventually
 
 LEAD_IN, LEAD_OUT = 1, 6

@@ -15,11 +15,11 @@ import tempfile
 from functools import partial
 from pathlib import Path
 
+from connections import HTTPClient
+from html_forms import Page
 from launch_day import OneNode, ThreeNodes
 from laureld import PROGRAMS
 from ports import free_ports
-from sweep.clients import HTTPClient
-from sweep.html_forms import Page
 from visitors import Visitor
 from waiting import eventually
 

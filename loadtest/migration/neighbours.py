@@ -11,9 +11,9 @@ import tempfile
 import time
 from pathlib import Path
 
+from connections import ErrorReply, RedisClient
 from ports import free_port
-from sweep.clients import ErrorReply, RedisClient
-from twin.servers import Standalone
+from servers import Standalone
 from waiting import eventually
 
 

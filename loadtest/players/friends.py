@@ -15,10 +15,10 @@ from collections.abc import Callable, Iterable
 from itertools import islice
 from pathlib import Path
 
+from client import LENGTH, Client
 from laureld import Document
 from names import PIPELINE, Project, processor_seconds, profile, resident_bytes
-from twin.client import LENGTH, Client
-from twin.servers import Cluster, Standalone
+from servers import Cluster, Standalone
 from waiting import eventually
 
 FOLLOWED = 50

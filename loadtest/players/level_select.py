@@ -10,9 +10,9 @@ import tempfile
 import time
 from pathlib import Path
 
+from client import LENGTH, Client
 from names import PIPELINE, Project, processor_seconds, profile
-from twin.client import LENGTH, Client
-from twin.servers import Standalone
+from servers import Standalone
 
 BOARD = "/v1/leaderboards/laps"
 LEVELS = 100

@@ -17,9 +17,9 @@ import uuid
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+from client import LENGTH, Client
 from laureld import Document
-from twin.client import LENGTH, Client
-from twin.servers import Cluster, Standalone
+from servers import Cluster, Standalone
 from waiting import eventually
 
 WORDS = ["Mona", "Turbo", "Zoë", "Drift", "Apex", "Kai", "Nitro", "Luna", "Ghost", "Viper", "Max", "Pixel", "Storm", "Fox", "Rally", "Nova"]

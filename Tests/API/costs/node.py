@@ -8,11 +8,11 @@ import re
 import signal
 from pathlib import Path
 
+from client import LENGTH, Client
 from laureld import Document
 from player_tokens import SIGNING_KEYS, token
 from ports import free_port
-from twin.client import LENGTH, Client
-from twin.servers import Standalone
+from servers import Standalone
 from waiting import eventually
 
 from costs.workloads import PLAYERS, QUOTA, RULES, WINDOWS, WORKLOADS, Workload, player, score

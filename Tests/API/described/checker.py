@@ -8,10 +8,10 @@ from collections.abc import Iterator
 from typing import Any
 
 import jsonschema
+from http_messages import Answer
 from laureld import Document
 
 from described.description import API, STATUSES, Operation, parts, properties
-from described.messages import Answer
 
 FORMATS = jsonschema.FormatChecker(["date"])
 FORMATS.checks("date-time")(lambda value: not isinstance(value, str) or re.fullmatch(r"\d{4}(-\d\d){2}T\d\d(:\d\d){2}(\.\d{3})?Z", value))

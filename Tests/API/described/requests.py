@@ -5,10 +5,10 @@ from enum import Enum, auto
 from typing import Any
 from urllib.parse import quote
 
+from http_messages import Request
 from laureld import Document
 
 from described.description import API, Operation
-from described.messages import Request
 from described.values import Values
 
 

@@ -7,12 +7,11 @@ from typing import Any
 from urllib.parse import quote
 
 from guests import LOST_GUEST, SIGN_IN, id_token
+from http_messages import Answer, Request
 from laureld import Document
 from player_tokens import SECRET, token
 from stage import Stage
 from waiting import PATIENCE, eventually
-
-from described.messages import Answer, Request
 
 USERS = ["ann", "bob", "é名/😀", "nobody"]
 WEEKLY = {"name": "weekly", "every": "week"}

@@ -12,8 +12,8 @@ from typing import NamedTuple
 
 from mailboxes import MailServer
 from ports import free_ports
+from servers import Standalone
 from stripe_stand_in import StripeStandIn
-from twin.servers import Standalone
 from waiting import PATIENCE
 
 

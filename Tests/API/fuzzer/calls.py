@@ -12,8 +12,8 @@ from urllib.parse import quote
 
 from described import description
 from described.description import Operation
-from described.messages import Request
 from described.requests import escaped, text
+from http_messages import Request
 from laureld import Document
 from sweep import admin_routes, public_routes
 

@@ -7,8 +7,8 @@ import signal
 from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 
+from connections import RedisClient
 from laureld import BACKTRACES
-from sweep.clients import RedisClient
 from sweep.redis_syntax import commands
 
 from fuzzer import calls, work

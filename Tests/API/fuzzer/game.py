@@ -5,11 +5,11 @@ import re
 from dataclasses import dataclass, field
 from typing import Any
 
+from connections import ErrorReply, NoResponseError, RedisClient, Response, bearer
 from guests import SIGN_IN, id_token
+from html_forms import Form, Page
 from laureld import Document
 from player_tokens import SIGNING_KEYS, token
-from sweep.clients import ErrorReply, NoResponseError, RedisClient, Response, bearer
-from sweep.html_forms import Form, Page
 
 from fuzzer import calls
 from fuzzer.steps import Call, Pipeline, Script, Step, Visit

@@ -9,8 +9,8 @@ import tempfile
 from pathlib import Path
 from typing import Self
 
+from connections import HTTPClient, NoResponseError
 from laureld import PROGRAMS, Laureld
-from sweep.clients import HTTPClient, NoResponseError
 from waiting import PATIENCE
 
 SETTINGS = ["http=127.0.0.1:0", "admin=127.0.0.1:0", "redis=127.0.0.1:0", "shards=2", "webhook-allow=127.0.0.1",

@@ -3,8 +3,8 @@
 import random
 from urllib.parse import quote
 
+from html_forms import Form
 from sweep.dashboard_routes import PAGES, PARAMETERS, route_of
-from sweep.html_forms import Form
 
 from fuzzer.extremes import FRACTIONS, INTEGERS, TIMES, Temper
 from fuzzer.steps import Visit

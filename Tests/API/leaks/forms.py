@@ -5,9 +5,9 @@ import re
 from collections.abc import Iterator
 from functools import partial
 
+from html_forms import Form, Page
 from sweep.boards import PLAYER
 from sweep.dashboard_routes import ACTIONS, PAGES, PARAMETERS, SOURCES, TARGETS, route_of
-from sweep.html_forms import Form, Page
 
 from leaks.judge import Trial
 from leaks.runs import play

@@ -14,9 +14,9 @@ from collections import Counter
 from http.server import HTTPServer
 from pathlib import Path
 
-from described.messages import Request
+from connections import HTTPClient, RedisClient, Response
+from http_messages import Request
 from laureld import SMALL_SEGMENTS, Laureld, on_free_ports
-from sweep.clients import HTTPClient, RedisClient, Response
 from sweep.listeners import Listeners, Receiver
 from waiting import PATIENCE
 

@@ -8,17 +8,17 @@ from functools import partial
 from types import SimpleNamespace
 from typing import Any, cast
 
+from connections import bearer
 from described.description import OPERATIONS as PUBLIC
 from described.description import Operation, parts
-from described.messages import Request
 from guests import id_token
+from http_messages import Request
 from laureld import Document
 from sweep.admin_routes import OPERATIONS as ADMIN
 from sweep.admin_routes import least_role
 from sweep.arguments import BODY, Arguments
 from sweep.boards import PLAYER, Board
 from sweep.checks import GRANTED
-from sweep.clients import bearer
 from sweep.credentials import Credential
 from sweep.public_routes import PRIVATE_LISTS, RUN_READS, expected_access
 

@@ -6,13 +6,13 @@ from collections.abc import Callable
 from functools import cached_property
 from typing import Any
 
+from connections import Response
 from guests import SIGN_IN
+from html_forms import Form
 from laureld import Document
 from player_tokens import SIGNING_KEYS
 from stage import SUM
 from sweep.boards import CONTEST, DEFINITION, PLAYER
-from sweep.clients import Response
-from sweep.html_forms import Form
 from sweep.projects import SCOPES, Project, unique_name
 
 from leaks.node import DAY, Node

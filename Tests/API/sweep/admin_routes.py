@@ -6,8 +6,9 @@ import re
 from typing import Any
 
 import yaml
+from connections import Response, bearer
 from described.description import Operation, operations
-from described.messages import Request
+from http_messages import Request
 from laureld import REPOSITORY, Document
 from player_tokens import token
 from waiting import eventually
@@ -15,7 +16,6 @@ from waiting import eventually
 from sweep.arguments import Arguments
 from sweep.boards import PLAYER, Board, make_boards
 from sweep.checks import GRANTED, Checks
-from sweep.clients import Response, bearer
 from sweep.listeners import PLAN
 from sweep.projects import ROLES, Project, unique_name
 from sweep.sampling import Sampling

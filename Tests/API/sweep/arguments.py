@@ -6,10 +6,10 @@ from collections.abc import Iterator
 from typing import Any
 
 from described.description import Operation, parts, properties
-from described.messages import Request
 from described.requests import Requests
 from described.values import Values
 from described.world import WORDS
+from http_messages import Request
 from laureld import Document
 
 BODY = "(body)"

@@ -3,11 +3,11 @@
 import contextlib
 from collections.abc import Iterable, Iterator
 
+from connections import Response
 from laureld import Document
 from waiting import eventually
 
 from sweep.boards import RESIDENT, Board
-from sweep.clients import Response
 from sweep.listeners import Listeners
 from sweep.projects import Project, unique_name
 

@@ -2,15 +2,15 @@
 
 import base64
 
+from connections import Response
 from described.values import ODD_NUMBERS, ODD_TEXTS
 from guests import LOST_GUEST
+from html_forms import Form, Page, link
 from player_tokens import token
 
 from sweep.boards import PLAYER, Board, make_boards
 from sweep.checks import GRANTED, Checks
-from sweep.clients import Response
 from sweep.dashboard_routes import ACTIONS, PAGES, PARAMETERS, TARGETS, route_of
-from sweep.html_forms import Form, Page, link
 from sweep.projects import ROLES, Project, unique_name
 from sweep.sampling import Sampling
 

@@ -5,9 +5,8 @@ import threading
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any
 
+from connections import HTTPClient, RedisClient
 from stage import Stage
-
-from sweep.clients import HTTPClient, RedisClient
 
 PLAN = "priced"
 

@@ -5,12 +5,12 @@ import itertools
 from typing import Any
 from urllib.parse import quote
 
+from connections import Response
 from guests import SIGN_IN
+from html_forms import Form, link
 from player_tokens import SECRET
 from waiting import eventually
 
-from sweep.clients import Response
-from sweep.html_forms import Form, link
 from sweep.listeners import PLAN, Listeners
 
 # Environments by project id.

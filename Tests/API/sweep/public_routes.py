@@ -2,16 +2,16 @@
 
 import json
 
+from connections import Response, bearer
 from described.description import OPERATIONS, Operation
-from described.messages import Request
 from guests import LOST_GUEST, id_token
+from http_messages import Request
 from laureld import Document
 from waiting import eventually
 
 from sweep.arguments import BODY, Arguments
 from sweep.boards import PLAYER, Board, make_boards
 from sweep.checks import GRANTED, Checks
-from sweep.clients import Response, bearer
 from sweep.credentials import Credential, make_credentials
 from sweep.projects import Project, unique_name
 from sweep.sampling import Sampling

@@ -2,9 +2,10 @@
 
 from typing import Any
 
+from connections import ErrorReply, RedisClient
+
 from sweep.boards import KINDS, RESIDENT, make_boards
 from sweep.checks import GRANTED, Checks
-from sweep.clients import ErrorReply, RedisClient
 from sweep.credentials import Credential, make_credentials
 from sweep.projects import Project
 from sweep.redis_syntax import Command, commands

@@ -12,9 +12,10 @@ from functools import partial
 from itertools import pairwise
 from pathlib import Path
 
+from servers import Cluster, Standalone
+
 from twin.history import History
 from twin.project_client import ProjectClient
-from twin.servers import Cluster, Standalone
 from twin.session import MismatchError
 
 INTERRUPTIONS = ["kill", "restart", "kill", "restore"]

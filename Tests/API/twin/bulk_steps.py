@@ -5,10 +5,10 @@ from collections import Counter
 from datetime import timedelta
 from functools import partial
 
+from client import RETRIED, Lines
 from laureld import Document
 
 from twin.board import SMALL_OPEN_SEASONS, SMALL_RUN_VALUES
-from twin.client import RETRIED, Lines
 from twin.entries import text
 from twin.reviews import REVIEWS_PER_RULE_MAX
 from twin.score_steps import UPDATE, ScoreSteps

@@ -5,10 +5,10 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from functools import partial
 
+from client import RETRIED
 from laureld import Document
 
 from twin.accounts import LOGINS
-from twin.client import RETRIED
 from twin.contest_steps import ContestSteps
 from twin.guest_steps import SESSIONS, GuestSteps
 from twin.score_steps import UPDATE

@@ -5,10 +5,9 @@ import socket
 import struct
 import time
 
+from client import Client
 from laureld import Document
 from waiting import PATIENCE
-
-from twin.client import Client
 
 PSEUDONYM = re.compile(r"erased-[0-9a-f]{16}")
 

@@ -13,6 +13,7 @@ from typing import Any
 from guests import SIGN_IN
 from laureld import Document
 from player_tokens import SECRET, token
+from servers import Standalone
 from waiting import PATIENCE
 
 from twin.accounts import Accounts, Bans
@@ -35,7 +36,6 @@ from twin.project_client import ProjectClient
 from twin.replays import Replay
 from twin.runs import RunBoard
 from twin.seasons import MOMENT, OFFLINE_AGE, Season
-from twin.servers import Standalone
 
 USERS = ["ann", "bob", "cid", "dan", "eva", "fay", "gus", "hal"]
 NAMES = re.compile(rf"\b({'|'.join(USERS)}|_guest:\w+|_club:\w)\b")

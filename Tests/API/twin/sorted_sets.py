@@ -11,13 +11,12 @@ from pathlib import Path
 from typing import Any
 
 import redis
+from client import Client
 from laureld import Document
 from ports import free_port, free_ports
 from processes import Child
+from servers import Standalone
 from waiting import PATIENCE, eventually
-
-from twin.client import Client
-from twin.servers import Standalone
 
 ADOPTED = ["lb:{a}1", "lb:{a}2", "lb:b", "lb:c"]
 KEYS = [*ADOPTED, "{a}tmp", "queue"]

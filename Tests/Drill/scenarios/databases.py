@@ -5,8 +5,8 @@ import contextlib
 from drill import Drill, on_own_stage
 from ports import free_port
 from processes import run
+from servers import Cluster
 from shared_cluster import post
-from twin.servers import Cluster
 
 
 @on_own_stage

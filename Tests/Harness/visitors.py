@@ -4,8 +4,8 @@ import contextlib
 import http.client
 from http.cookies import SimpleCookie
 
-from sweep.clients import Response
-from sweep.html_forms import Form, Page, link
+from connections import Response
+from html_forms import Form, Page, link
 from waiting import PATIENCE
 
 

@@ -1,4 +1,4 @@
-"""A request and its answer. Many suites need only these, so this file imports neither the description nor its validator."""
+"""An HTTP request and its response."""
 
 import contextlib
 import http.client

@@ -7,10 +7,10 @@ import time
 from collections import Counter
 from pathlib import Path
 
+from client import Client
 from laureld import Document
 from ports import free_ports
-from twin.client import Client
-from twin.servers import Cluster
+from servers import Cluster
 from waiting import PATIENCE, eventually
 
 

@@ -12,13 +12,12 @@ import threading
 from functools import partial
 from pathlib import Path
 
+from client import Client
 from failures import keep_logs
 from laureld import PROGRAMS, REPOSITORY, Document, Laureld
 from ports import free_port, free_ports
 from processes import run
 from waiting import PATIENCE, eventually
-
-from twin.client import Client
 
 
 def probe(port: int) -> bytes:

@@ -6,7 +6,7 @@ from functools import lru_cache
 from html.parser import HTMLParser
 from urllib.parse import parse_qsl, urlencode, urljoin, urlsplit
 
-from described.messages import Request
+from http_messages import Request
 
 # Parsing is slow, so the parser gets only the tags that `Page` handles, and the elements in which they would be mere text.
 RELEVANT = re.compile(r'<(?:(?:a|/?form|button|select|option|input|textarea|/?script|/?style)\b(?:"[^"]*"|[^">])*|!--.*?--)>', re.DOTALL)

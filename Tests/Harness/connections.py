@@ -1,4 +1,4 @@
-"""Persistent HTTP and Redis connections. A request that gets no response in time ends the sweep."""
+"""Persistent HTTP and Redis connections. A request that gets no response in time fails the test."""
 
 import itertools
 import json
@@ -7,8 +7,8 @@ import socket
 from dataclasses import dataclass
 from typing import Any
 
-from described.messages import Request
-from twin.client import Client
+from client import Client
+from http_messages import Request
 from waiting import PATIENCE
 
 
@@ -38,7 +38,7 @@ def bearer(credential: str) -> dict[str, str]:
 
 
 class HTTPClient:
-    """Uses the twin's connection, since `http.client` costs more per request than the node."""
+    """Uses `Client`'s connection, since `http.client` costs more per request than the node."""
 
     def __init__(self, port: int, patience: float = PATIENCE) -> None:
         self.port, self.patience = port, patience

@@ -4,7 +4,7 @@ import contextlib
 import sqlite3
 
 from connections import Response
-from mailboxes import MailServer
+from fixtures.mailboxes import MailServer
 from test_account_pages import FACTOR, OTHER, OWNER, PASSWORD, VIEWER, AccountPagesTest, find
 from visitors import Visitor
 

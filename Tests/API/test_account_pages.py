@@ -11,8 +11,8 @@ import time
 from configured import ConfiguredTest
 from connections import Response
 from described.values import ODD_TEXTS
+from fixtures.mailboxes import MailServer
 from html_forms import Form, Page
-from mailboxes import MailServer
 from processes import run
 from visitors import Visitor
 

@@ -8,7 +8,7 @@ import unittest
 from pathlib import Path
 
 from client import Client
-from filling import submit
+from fixtures.filling import submit
 from laureld import PROGRAMS, Document
 from servers import Cluster
 from waiting import PATIENCE, eventually

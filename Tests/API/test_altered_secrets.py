@@ -8,10 +8,10 @@ import time
 from collections.abc import Callable, Iterator
 
 from connections import HTTPClient, RedisClient, Response, bearer
+from fixtures.players import SIGNER
 from html_forms import link
 from http_messages import Request
 from player_tokens import SECRET
-from players import SIGNER
 from test_account_pages import FACTOR, OWNER, PASSWORD, AccountPagesTest, find, shown, totp
 from test_single_sign_on import StandInTest
 from waiting import eventually

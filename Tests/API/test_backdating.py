@@ -6,8 +6,8 @@ import json
 import subprocess
 from datetime import date, timedelta
 
+from fixtures.players import PlayerTest, player
 from laureld import PROGRAMS, Document
-from players import PlayerTest, player
 from waiting import PATIENCE, eventually
 
 WEEKS: Document = {"now": "2031-03-05T12:00:00Z", "windows": [{"name": "week", "every": "week"}], "rewards": [{"name": "gold", "rank": 1}]}

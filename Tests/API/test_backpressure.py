@@ -9,9 +9,9 @@ from urllib.parse import urlencode
 
 import redis
 from configured import ConfiguredTest
+from fixtures.players import SIGNER
 from laureld import PROGRAMS
 from player_tokens import token
-from players import SIGNER
 from processes import run
 from stage import SUM
 from test_history_storage import WithPostgres

@@ -6,9 +6,9 @@ import json
 import re
 import shutil
 
+from fixtures.players import PlayerTest, player
 from guests import SIGN_IN, id_token
 from laureld import PROGRAMS, Document
-from players import PlayerTest, player
 from processes import run
 from visitors import Visitor
 from waiting import PATIENCE, eventually

@@ -6,10 +6,10 @@ from datetime import UTC, datetime
 from typing import Any
 
 from configured import ConfiguredTest
+from fixtures.players import SIGNER
 from laureld import PROGRAMS
 from movable_clock import DAY, MovableClock
 from player_tokens import token
-from players import SIGNER
 from processes import run
 from waiting import eventually
 

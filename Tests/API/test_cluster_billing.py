@@ -6,9 +6,9 @@ import time
 from datetime import datetime
 from functools import partial
 
+from fixtures.stripe_stand_in import Handler, StripeStandIn
 from laureld import REPOSITORY
 from processes import run
-from stripe_stand_in import Handler, StripeStandIn
 from test_jobs import ClusterTest, Sending, slowly
 
 TENANTS = [f"studio-{number}" for number in range(5)]

@@ -5,8 +5,8 @@ import pty
 import random
 import subprocess
 
+from fixtures.redis_moves import DEADLINE, PASSWORD, VALKEY, Move, contents, state
 from laureld import PROGRAMS
-from redis_moves import DEADLINE, PASSWORD, VALKEY, Move, contents, state
 from waiting import PATIENCE, eventually
 
 HOUR_MILLISECONDS = 3_600_000

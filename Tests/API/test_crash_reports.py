@@ -11,10 +11,10 @@ import urllib.parse
 from pathlib import Path
 
 from configured import ConfiguredTest
+from fixtures.secure import DATA, END_STREAM, Frame, SecureTest
 from laureld import BACKTRACES
 from player_tokens import SIGNING_KEYS, token
 from processes import run
-from secure import DATA, END_STREAM, Frame, SecureTest
 from stage import SUM
 from waiting import PATIENCE, eventually
 

@@ -5,9 +5,9 @@ import random
 import re
 
 from client import Client
+from fixtures.redis_sessions import Session, SessionTest
 from laureld import PROGRAMS
 from processes import run
-from redis_sessions import Session, SessionTest
 from waiting import eventually
 
 # @ is a random key, and # a random database.

@@ -6,10 +6,10 @@ import re
 import shutil
 from concurrent.futures import ThreadPoolExecutor
 
+from fixtures.players import PlayerTest
 from guests import SIGN_IN, id_token
 from html_forms import Form, Page, link
 from laureld import PROGRAMS, Document
-from players import PlayerTest
 from processes import run
 from waiting import PATIENCE
 

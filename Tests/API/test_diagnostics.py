@@ -7,7 +7,7 @@ import subprocess
 import threading
 
 from configured import ConfiguredTest
-from failing_webhooks import FailingWebhooks
+from fixtures.failing_webhooks import FailingWebhooks
 from laureld import PROGRAMS, Document
 from waiting import PATIENCE, eventually
 

@@ -6,8 +6,8 @@ import json
 from concurrent.futures import ThreadPoolExecutor
 
 import test_guests
+from fixtures.players import PlayerTest
 from guests import SIGN_IN, id_token
-from players import PlayerTest
 from test_guests import UPDATE, WEEKLY, post
 from waiting import PATIENCE, eventually
 

@@ -8,10 +8,10 @@ import threading
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 
+from fixtures.redis_moves import DEADLINE, PASSWORD, VALKEY, Follower, Move
 from laureld import REPOSITORY
 from ports import free_port
 from processes import Child, run
-from redis_moves import DEADLINE, PASSWORD, VALKEY, Follower, Move
 from waiting import PATIENCE, eventually
 
 MEMBER = b'\xff" \\\a\b\t\r\n%d'

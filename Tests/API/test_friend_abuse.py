@@ -2,9 +2,9 @@
 
 from concurrent.futures import ThreadPoolExecutor
 
+from fixtures.players import PlayerTest, player
 from guests import SIGN_IN, id_token
 from laureld import Document
-from players import PlayerTest, player
 from waiting import eventually
 
 

@@ -4,9 +4,9 @@ import json
 import random
 from concurrent.futures import ThreadPoolExecutor
 
+from fixtures.players import PlayerTest, player
 from guests import SIGN_IN, id_token
 from laureld import PROGRAMS, Document
-from players import PlayerTest, player
 from processes import run
 from waiting import eventually
 

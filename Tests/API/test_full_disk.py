@@ -8,7 +8,7 @@ import unittest
 from pathlib import Path
 
 from client import Client
-from filling import fill, submit
+from fixtures.filling import fill, submit
 from laureld import PROGRAMS, SMALL_SEGMENTS, Document, Laureld, on_free_ports
 from processes import run
 from waiting import eventually

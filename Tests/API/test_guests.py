@@ -9,9 +9,9 @@ from concurrent.futures import ThreadPoolExecutor
 from datetime import UTC, datetime
 from unittest import mock
 
+from fixtures.players import PlayerTest, player
 from guests import SIGN_IN, id_token
 from laureld import PROGRAMS, Document
-from players import PlayerTest, player
 from processes import run
 from waiting import PATIENCE, eventually
 

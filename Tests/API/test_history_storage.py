@@ -11,8 +11,8 @@ import unittest
 import uuid
 from pathlib import Path
 
-import score_blocks
 from client import Client
+from fixtures import score_blocks
 from laureld import REPOSITORY, Document
 from ports import free_port
 from servers import Cluster, Standalone

@@ -9,12 +9,12 @@ import ssl
 from collections.abc import Callable
 from pathlib import Path
 
-import secure as h2
+from fixtures import secure as h2
+from fixtures.secure import DATA, END_STREAM, GOAWAY, HEADERS, PING, RESET, Frame, SecureTest
 from laureld import Document
 from pages import launch
 from playwright.sync_api import sync_playwright
 from processes import run
-from secure import DATA, END_STREAM, GOAWAY, HEADERS, PING, RESET, Frame, SecureTest
 from waiting import PATIENCE
 
 UPDATE, TOP = "/v1/scores/update", "/v1/leaderboards/race/top"

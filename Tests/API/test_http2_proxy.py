@@ -7,9 +7,9 @@ import socket
 import subprocess
 from http.client import HTTPConnection
 
+from fixtures.secure import SecureTest
 from ports import free_port
 from processes import Child
-from secure import SecureTest
 from waiting import PATIENCE
 
 LIVE, UPDATE = "/v1/leaderboards/race/live", "/v1/scores/update"

@@ -12,6 +12,7 @@ from collections.abc import Iterable
 from pathlib import Path
 from unittest import mock
 
+from fixtures.mailboxes import MailServer
 from laureld import REPOSITORY
 from leaks.commands import command_trials
 from leaks.forms import FORMS, dashboard_trials
@@ -21,7 +22,6 @@ from leaks.reasons import JOBS, OPERATOR_JOBS, SAME_AS, UNTRIED
 from leaks.routes import admin_trials, public_trials
 from leaks.runs import play, reject
 from leaks.tenants import RefusedError, Tenant, fresh
-from mailboxes import MailServer
 from processes import run
 
 

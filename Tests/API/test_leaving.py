@@ -3,9 +3,9 @@
 import re
 import subprocess
 
+from fixtures.mailboxes import MailServer
 from html_forms import Page
 from laureld import PROGRAMS
-from mailboxes import MailServer
 from movable_clock import DAY, MovableClock
 from test_account_pages import PASSWORD, AccountPagesTest
 from test_payments import StripeTest

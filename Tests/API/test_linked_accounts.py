@@ -12,9 +12,9 @@ from unittest import mock
 import restartable
 import test_guests
 from described.description import OPERATIONS, resolved
+from fixtures.players import PlayerTest
 from guests import SIGN_IN, id_token
 from laureld import PROGRAMS
-from players import PlayerTest
 from processes import run
 from test_guests import SUM, UPDATE, WEEKLY
 from waiting import PATIENCE, eventually

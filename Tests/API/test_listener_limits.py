@@ -6,9 +6,9 @@ import select
 import socket
 import time
 
+from fixtures.secure import SecureTest
 from laureld import on_free_ports
 from ports import free_port
-from secure import SecureTest
 from waiting import PATIENCE
 
 PAGES = {"http": "/docs/", "admin": "/docs/", "dashboard": "/docs/", "telemetry": "/metrics"}

@@ -12,8 +12,8 @@ import unittest
 from pathlib import Path
 from typing import Any, NamedTuple
 
+from fixtures.identity_providers import PRESETS, STEAM_KEY, Providers, SigningKey, encode
 from html_forms import Form, Page
-from identity_providers import PRESETS, STEAM_KEY, Providers, SigningKey, encode
 from laureld import PROGRAMS
 from player_tokens import SIGNING_KEYS, token
 from servers import Cluster, Standalone

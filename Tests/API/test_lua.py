@@ -5,8 +5,8 @@ import socket
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
+from fixtures.redis_moves import PASSWORD, Move
 from redis import ResponseError
-from redis_moves import PASSWORD, Move
 from waiting import PATIENCE
 
 END = b"$9\r\nthe end..\r\n"

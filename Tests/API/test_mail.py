@@ -9,8 +9,8 @@ import threading
 from concurrent.futures import ThreadPoolExecutor
 
 from configured import ConfiguredTest
+from fixtures.mailboxes import PASSWORD, MailServer
 from laureld import PROGRAMS, Document
-from mailboxes import PASSWORD, MailServer
 from ports import free_ports
 from processes import run
 from servers import Cluster

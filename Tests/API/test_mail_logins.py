@@ -3,7 +3,7 @@
 import hmac
 
 from aiosmtpd.smtp import SMTP, AuthResult, Envelope, Session
-from mailboxes import PASSWORD, USER, MailServer
+from fixtures.mailboxes import PASSWORD, USER, MailServer
 from test_mail import GUEST, MailTest
 
 

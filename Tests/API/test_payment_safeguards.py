@@ -2,8 +2,8 @@
 
 from unittest.mock import patch
 
+from fixtures.subscribers import PAGE, SUBSCRIPTION
 from laureld import Document
-from subscribers import PAGE, SUBSCRIPTION
 from test_payments import StripeTest
 from waiting import eventually
 

@@ -8,12 +8,12 @@ import unittest
 from concurrent.futures import ThreadPoolExecutor
 
 import stripe
+from fixtures.mailboxes import MailServer
+from fixtures.stripe_contract import violations
+from fixtures.stripe_stand_in import WEBHOOK_SECRET, Exchange, RefusalError, StripeStandIn
+from fixtures.subscribers import OWNER, PAGE, SUBSCRIPTION, SubscriberTest
 from laureld import PROGRAMS, Document
-from mailboxes import MailServer
 from processes import run
-from stripe_contract import violations
-from stripe_stand_in import WEBHOOK_SECRET, Exchange, RefusalError, StripeStandIn
-from subscribers import OWNER, PAGE, SUBSCRIPTION, SubscriberTest
 from test_altered_secrets import altered
 from waiting import PATIENCE, eventually
 

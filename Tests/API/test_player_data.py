@@ -10,8 +10,8 @@ from pathlib import Path
 from typing import Any
 
 import redis
-import score_blocks
 from configured import ConfiguredTest
+from fixtures import score_blocks
 from laureld import PROGRAMS
 from processes import run
 from waiting import PATIENCE, eventually

@@ -1,7 +1,7 @@
 """A player who guesses an idempotency key of the game's server, or of another player, takes nothing from them."""
 
+from fixtures.players import PlayerTest, player
 from laureld import Document
-from players import PlayerTest, player
 
 UPDATE, ATOMIC = "/v1/scores/update", "/v1/scores/atomic"
 SUM = [{"type": "integer", "operator": "sum"}]

@@ -11,8 +11,8 @@ from typing import Any
 
 import test_streams
 from client import Client
+from fixtures.players import PlayerTest, player
 from laureld import PROGRAMS, SMALL_SEGMENTS, Document, Laureld, on_free_ports
-from players import PlayerTest, player
 from processes import run
 from stage import SUM
 from waiting import PATIENCE, eventually

@@ -6,9 +6,9 @@ import unittest
 from pathlib import Path
 
 from client import Client
+from fixtures.players import SIGNER
 from laureld import Document
 from player_tokens import token
-from players import SIGNER
 from servers import Cluster
 from waiting import eventually
 

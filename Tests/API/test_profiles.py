@@ -13,8 +13,8 @@ from urllib.parse import quote
 import test_outlets
 import test_streams
 from configured import ConfiguredTest
+from fixtures.players import PlayerTest, player
 from laureld import PROGRAMS, Document
-from players import PlayerTest, player
 from processes import run
 from stage import SUM
 from waiting import PATIENCE, eventually

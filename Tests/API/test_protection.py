@@ -12,9 +12,9 @@ from pathlib import Path
 from typing import Any
 
 from connections import Response, bearer
+from fixtures.settings_forms import filled
 from laureld import PROGRAMS, SMALL_SEGMENTS, Laureld, on_free_ports
 from player_tokens import SIGNING_KEYS, token
-from settings_forms import filled
 from visitors import Visitor
 from waiting import PATIENCE, eventually
 

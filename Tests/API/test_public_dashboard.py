@@ -3,10 +3,10 @@
 import os
 import subprocess
 
+from fixtures.secure import SecureTest
 from laureld import PROGRAMS, REPOSITORY
 from ports import free_port
 from processes import Child
-from secure import SecureTest
 from visitors import Visitor
 from waiting import PATIENCE, eventually
 

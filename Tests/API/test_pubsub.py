@@ -4,7 +4,7 @@ import contextlib
 import signal
 
 import redis
-from redis_sessions import SessionTest
+from fixtures.redis_sessions import SessionTest
 from servers import Cluster
 from test_databases import compare_databases
 from waiting import PATIENCE, eventually

@@ -9,10 +9,10 @@ from collections.abc import Callable
 from typing import Any
 
 import redis
+from fixtures.redis_moves import PASSWORD, Follower
 from laureld import PROGRAMS
 from ports import free_ports
 from processes import Child
-from redis_moves import PASSWORD, Follower
 from stage import Stage
 from waiting import PATIENCE, eventually
 

@@ -17,8 +17,8 @@ from collections.abc import Callable, Iterator
 from datetime import UTC, datetime
 from pathlib import Path
 
-import score_blocks
 from client import Client
+from fixtures import score_blocks
 from laureld import PROGRAMS, Document
 from ports import free_port
 from processes import run

@@ -3,8 +3,8 @@
 import urllib.error
 import urllib.request
 
+from fixtures.players import PlayerTest
 from laureld import Document
-from players import PlayerTest
 from waiting import PATIENCE, eventually
 
 BEYOND = {"rule": "beyond", "score": 500, "then": "hide"}

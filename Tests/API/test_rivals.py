@@ -7,8 +7,8 @@ from collections.abc import Iterator
 from typing import Any
 from urllib.parse import quote
 
+from fixtures.players import PlayerTest, player
 from laureld import Document
-from players import PlayerTest, player
 from restartable import BoardTest
 from waiting import PATIENCE, eventually
 

@@ -5,8 +5,8 @@ import os
 import urllib.request
 from typing import Any
 
+from fixtures.players import PlayerTest, player
 from laureld import PROGRAMS, Document
-from players import PlayerTest, player
 from processes import run
 from restartable import DAY, BoardTest
 from waiting import PATIENCE, eventually

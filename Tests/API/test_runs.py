@@ -6,8 +6,8 @@ import random
 import urllib.request
 from typing import Any
 
+from fixtures.players import PlayerTest, player
 from laureld import PROGRAMS, Document
-from players import PlayerTest, player
 from processes import run
 from restartable import BoardTest
 from waiting import PATIENCE, eventually

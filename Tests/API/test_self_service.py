@@ -11,10 +11,10 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from first_day.user import User
+from fixtures.mailboxes import MailServer
+from fixtures.pasting import paste
 from laureld import PROGRAMS
-from mailboxes import MailServer
 from pages import launch
-from pasting import paste
 from playwright.sync_api import sync_playwright
 from ports import free_port
 from processes import run

@@ -16,9 +16,9 @@ from pathlib import Path
 from typing import Any
 
 from connections import Response, bearer
+from fixtures.settings_forms import changes, fields_of, filled
 from html_forms import Page, link
 from laureld import REPOSITORY, SMALL_SEGMENTS, Laureld, on_free_ports
-from settings_forms import changes, fields_of, filled
 from sweep.dashboard_pages import RANKS, least_role
 from sweep.dashboard_routes import PAGES
 from visitors import Visitor

@@ -2,8 +2,8 @@
 
 import urllib.request
 
+from fixtures.players import PlayerTest, player
 from laureld import Document
-from players import PlayerTest, player
 from waiting import PATIENCE, eventually
 
 RULES: Document = {"now": "2031-03-05T12:00:00Z", "windows": [{"name": "week", "every": "week"}], "dimensions": ["clan"],

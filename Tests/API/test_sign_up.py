@@ -6,9 +6,9 @@ from concurrent.futures import ThreadPoolExecutor
 
 from connections import Response
 from described.values import ODD_TEXTS
+from fixtures.mailboxes import MailServer
+from fixtures.pasting import snippets
 from laureld import Document
-from mailboxes import MailServer
-from pasting import snippets
 from processes import run
 from test_account_pages import OWNER, VIEWER, AccountPagesTest, find, shown
 

@@ -11,13 +11,12 @@ import time
 from concurrent.futures import ThreadPoolExecutor, as_completed
 from urllib.parse import quote, urlsplit
 
-import openid_providers
 from configured import ConfiguredTest
 from connections import Response
+from fixtures.identity_providers import SigningKey, openssl
+from fixtures.openid_providers import CLIENT_ID, CLIENT_SECRET, StandIn
 from html_forms import link
-from identity_providers import SigningKey, openssl
 from laureld import PROGRAMS, Document
-from openid_providers import CLIENT_ID, CLIENT_SECRET, StandIn
 from processes import Child
 from test_account_pages import totp
 from visitors import Visitor
@@ -83,8 +82,8 @@ class RealProvider(SignOnTest):
     def test_an_invited_person_signs_in_through_django_oauth_toolkit(self) -> None:
         key, certificate = SigningKey(self.folder / "key.pem").path, self.folder / "certificate.pem"
         openssl("req", "-x509", "-key", key, "-subj", "/CN=localhost", "-addext", "subjectAltName=DNS:localhost", "-out", certificate)
-        provider = self.enterContext(Child(
-            sys.executable, "-B", openid_providers.__file__, key, certificate, f"{DASHBOARD}/sso/callback", stderr=subprocess.STDOUT))
+        provider = self.enterContext(Child(sys.executable, "-B", "-m", "fixtures.openid_providers", key, certificate,
+                                           f"{DASHBOARD}/sso/callback", stderr=subprocess.STDOUT))
         self.issuer, self.trust = provider.line("https://localhost").strip(), ssl.create_default_context(cafile=certificate)
         self.configure()
         self.assert_logged(self.new_visitor().get("/sso"), "isn't signed by a trusted authority")

@@ -7,8 +7,8 @@ import urllib.request
 from collections.abc import Iterator
 from urllib.parse import urlencode
 
+from fixtures.players import SIGNER, PlayerTest, player
 from laureld import Document
-from players import SIGNER, PlayerTest, player
 from waiting import PATIENCE, eventually
 
 

@@ -8,7 +8,7 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
-import score_blocks
+from fixtures import score_blocks
 from html_forms import Form
 from laureld import PROGRAMS, Document
 from player_tokens import token

@@ -4,10 +4,10 @@ import re
 import textwrap
 from functools import partial
 
+from fixtures.pasting import paste, snippets
 from languages import examples
 from laureld import REPOSITORY, Document
 from pages import launch
-from pasting import paste, snippets
 from playwright.sync_api import sync_playwright
 from processes import run
 from test_account_pages import OWNER, AccountPagesTest, find, shown

@@ -9,10 +9,10 @@ import random
 import threading
 
 import test_mail
+from fixtures.players import SIGNER
 from laureld import PROGRAMS, Document
 from movable_clock import MovableClock
 from player_tokens import token
-from players import SIGNER
 from processes import run as execute
 from visitors import Visitor
 from waiting import PATIENCE, eventually

@@ -10,7 +10,7 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
-from redis_moves import DEADLINE, VALKEY, Move
+from fixtures.redis_moves import DEADLINE, VALKEY, Move
 
 BATCH = 20
 PROFILES = 5000

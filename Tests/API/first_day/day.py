@@ -3,7 +3,7 @@
 import re
 from datetime import UTC, datetime
 
-from pasting import paste
+from fixtures.pasting import paste
 from playwright.sync_api import Page
 from test_account_pages import totp
 from waiting import eventually

@@ -10,10 +10,10 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from typing import NamedTuple
 
-from mailboxes import MailServer
+from fixtures.mailboxes import MailServer
+from fixtures.stripe_stand_in import StripeStandIn
 from ports import free_ports
 from servers import Standalone
-from stripe_stand_in import StripeStandIn
 from waiting import PATIENCE
 
 

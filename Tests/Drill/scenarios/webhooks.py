@@ -1,7 +1,7 @@
 """Webhooks that don't get out."""
 
 from drill import Drill, on_own_stage
-from failing_webhooks import FailingWebhooks
+from fixtures.failing_webhooks import FailingWebhooks
 
 
 @on_own_stage

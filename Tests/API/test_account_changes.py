@@ -4,8 +4,8 @@ import contextlib
 import sqlite3
 
 from connections import Response
+from fixtures.account_pages import FACTOR, OTHER, OWNER, PASSWORD, VIEWER, AccountPagesTest, find
 from fixtures.mailboxes import MailServer
-from test_account_pages import FACTOR, OTHER, OWNER, PASSWORD, VIEWER, AccountPagesTest, find
 from visitors import Visitor
 
 NEW, EMAIL, DELETE = "new@example.org", "/account/email", "/account/delete"

@@ -1,69 +1,14 @@
 """Invitations, sign-in, password reset, two-factor authentication and sessions, through the dashboard's forms."""
 
-import base64
 import contextlib
-import hmac
-import html
 import re
 import sqlite3
-import time
 
-from configured import ConfiguredTest
-from connections import Response
 from described.values import ODD_TEXTS
+from fixtures.account_pages import FACTOR, MEMBERS, OTHER, OWNER, PASSWORD, VIEWER, AccountPagesTest, find, shown, totp
 from fixtures.mailboxes import MailServer
 from html_forms import Form, Page
 from processes import run
-from visitors import Visitor
-
-OWNER, VIEWER = "owner@example.com", "viewer@example.com"
-PASSWORD, OTHER = " harbour & lantern+100% ", "ünïcode meadow 🏁 kettle"
-MEMBERS, FACTOR = "/p/default/members", "/account/two-factor"
-
-
-def find(pattern: str, page: Response) -> str:
-    match = re.search(pattern, page.text, re.DOTALL)
-    assert match, f"{pattern} isn't in {page.status} {page.text}"
-    return html.unescape(match[1])
-
-
-def shown(page: Response) -> str:
-    return find(r'<pre class="shown".*?<code>(.*?)</code>', page)
-
-
-def totp(secret: str, steps_ahead: int = 0) -> str:
-    digest = hmac.digest(base64.b32decode(secret), (int(time.time()) // 30 + steps_ahead).to_bytes(8), "sha1")
-    return f"{int.from_bytes(digest[digest[-1] & 15:][:4]) % 2**31 % 10**6:06}"
-
-
-class AccountPagesTest(ConfiguredTest):
-    def start(self, *settings: str, **variables: str) -> None:
-        super().start(*settings, **variables)
-        self.operator = self.sign_in(token=(self.folder / "laurel-data/operator.key").read_text())
-
-    def visitor(self) -> Visitor:
-        return Visitor(self.ports["admin"])
-
-    def sign_in(self, **fields: str) -> Visitor:
-        visitor = self.visitor()
-        visitor.submit("/sign-in", **fields)
-        return visitor
-
-    def invite(self, email: str = OWNER, role: str = "owner", page: str = MEMBERS) -> str:
-        return shown(self.operator.submit(page, do="invite", email=email, role=role))
-
-    def join(self, link: str) -> Visitor:
-        visitor = self.visitor()
-        self.assertEqual(visitor.submit(link, password=PASSWORD).status, 303)
-        return visitor
-
-    def page_of(self, email: str) -> str:
-        return find(rf'href="([^"]+)"><bdi>{email}', self.operator.get(MEMBERS))
-
-    def assert_refused(self, page: Response, status: int, field: str) -> None:
-        self.assertEqual((page.status, find(r'name="(\w+)"[^>]+ autofocus', page)), (status, field))
-        self.assertEqual(page.text.count('id="refusal"'), 1)
-        self.assertNotIn("lantern", page.text)
 
 
 class WithoutMail(AccountPagesTest):

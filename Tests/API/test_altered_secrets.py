@@ -5,23 +5,19 @@ import contextlib
 import hmac
 import json
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 
 from connections import HTTPClient, RedisClient, Response, bearer
+from fixtures.account_pages import FACTOR, OWNER, PASSWORD, AccountPagesTest, find, shown, totp
 from fixtures.players import SIGNER
+from fixtures.single_sign_on import StandInTest
+from fixtures.tampering import altered
 from html_forms import link
 from http_messages import Request
 from player_tokens import SECRET
-from test_account_pages import FACTOR, OWNER, PASSWORD, AccountPagesTest, find, shown, totp
-from test_single_sign_on import StandInTest
 from waiting import eventually
 
 TOP = "/v1/leaderboards/race/top"
-
-
-def altered(text: str) -> Iterator[str]:
-    """Both replacements are digits in every alphabet, and they differ in the bits that count in a signature's last letter."""
-    return (text[:index] + "04"[letter == "0"] + text[index + 1:] for index, letter in enumerate(text))
 
 
 def hs256(claims: dict[str, object]) -> str:

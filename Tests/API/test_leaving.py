@@ -3,12 +3,12 @@
 import re
 import subprocess
 
+from fixtures.account_pages import PASSWORD, AccountPagesTest
 from fixtures.mailboxes import MailServer
+from fixtures.payments import StripeTest
 from html_forms import Page
 from laureld import PROGRAMS
 from movable_clock import DAY, MovableClock
-from test_account_pages import PASSWORD, AccountPagesTest
-from test_payments import StripeTest
 from test_player_data import DataTest
 from waiting import PATIENCE, eventually
 

@@ -8,7 +8,7 @@ import subprocess
 import threading
 from concurrent.futures import ThreadPoolExecutor
 
-from configured import ConfiguredTest
+from fixtures.mail import ADMIN, GUEST, OWNER, MailTest, invite
 from fixtures.mailboxes import PASSWORD, MailServer
 from laureld import PROGRAMS, Document
 from ports import free_ports
@@ -16,41 +16,6 @@ from processes import run
 from servers import Cluster
 from visitors import Visitor
 from waiting import PATIENCE, eventually
-
-OWNER, ADMIN, GUEST = "owner@example.com", "admin@example.com", "guest@example.com"
-
-
-def invite(port: int, token: str, address: str) -> None:
-    visitor = Visitor(port)
-    visitor.headers["Host"] = "forged.example"
-    visitor.post("/sign-in", token=token)
-    response = visitor.post("/p/default/members", do="invite", email=address, role="owner")
-    assert response.status < 400 and "sign-in" not in response.headers.get("location", ""), response
-
-
-class MailTest(ConfiguredTest):
-    def setUp(self) -> None:
-        super().setUp()
-        self.box = self.enterContext(MailServer())
-
-    def invite(self, address: str = GUEST) -> None:
-        invite(self.ports["admin"], (self.folder / "laurel-data/operator.key").read_text().strip(), address)
-
-    def administer(self, method: str, path: str, **body: object) -> Document:
-        response: Document = self.ask(method, f"/admin/v1{path}", body)
-        self.assertNotIn("code", response)
-        return response
-
-    def assert_no_more_mail(self) -> None:
-        """A tenant's links leave in order, so a last one shows that none is left."""
-        self.invite("last@example.com")
-        self.box.take("last@example.com")
-        eventually(lambda: not self.sql("SELECT id FROM mail_outbox WHERE link = 0 AND sealed IS NOT NULL"))
-        self.assertEqual(self.box.messages, [])
-
-    def sql(self, statement: str) -> list[tuple[object, ...]]:
-        with contextlib.closing(sqlite3.connect(self.folder / "laurel-data/control.sqlite", PATIENCE)) as database, database:
-            return database.execute(statement).fetchall()
 
 
 class Delivery(MailTest):

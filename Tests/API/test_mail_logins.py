@@ -3,8 +3,8 @@
 import hmac
 
 from aiosmtpd.smtp import SMTP, AuthResult, Envelope, Session
+from fixtures.mail import GUEST, MailTest
 from fixtures.mailboxes import PASSWORD, USER, MailServer
-from test_mail import GUEST, MailTest
 
 
 class SelectiveServer(MailServer):

@@ -6,9 +6,9 @@ import sqlite3
 from datetime import UTC, datetime, timedelta
 
 from client import Client
+from fixtures.account_pages import MEMBERS, PASSWORD, AccountPagesTest, find, shown
 from laureld import PROGRAMS, Document
 from processes import run
-from test_account_pages import MEMBERS, PASSWORD, AccountPagesTest, find, shown
 
 
 def in_days(days: int) -> str:

@@ -2,9 +2,9 @@
 
 from unittest.mock import patch
 
+from fixtures.payments import StripeTest
 from fixtures.subscribers import PAGE, SUBSCRIPTION
 from laureld import Document
-from test_payments import StripeTest
 from waiting import eventually
 
 

@@ -3,8 +3,8 @@
 import contextlib
 import sqlite3
 
+from fixtures.payments import StripeTest
 from laureld import Document
-from test_payments import StripeTest
 from waiting import PATIENCE, eventually
 
 

@@ -3,18 +3,18 @@
 import contextlib
 import random
 import sqlite3
-import time
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 
 import stripe
 from fixtures.mailboxes import MailServer
+from fixtures.payments import StripeTest
 from fixtures.stripe_contract import violations
 from fixtures.stripe_stand_in import WEBHOOK_SECRET, Exchange, RefusalError, StripeStandIn
 from fixtures.subscribers import OWNER, PAGE, SUBSCRIPTION, SubscriberTest
+from fixtures.tampering import altered
 from laureld import PROGRAMS, Document
 from processes import run
-from test_altered_secrets import altered
 from waiting import PATIENCE, eventually
 
 
@@ -43,26 +43,6 @@ class WithoutStripe(SubscriberTest):
         self.choose("free")
         self.operate("PUT", "/tenants/acme/plan", {"plan": "unlimited"})
         self.assertEqual(self.state(), "unlimited none")
-
-
-class StripeTest(SubscriberTest):
-    def setUp(self) -> None:
-        self.stripe = self.enterContext(StripeStandIn(lambda: time.time() + self.ahead))
-        self.settings += tuple(self.stripe.assignments)
-        super().setUp()
-        self.prices = {"studio": [self.stripe.price(2900), self.stripe.price(1, "laurel_scores")], "pro": [self.stripe.price(9900)]}
-        for plan, prices in self.prices.items():
-            self.operate("PUT", f"/plans/{plan}/offer", {"stripe_prices": prices})
-
-    def tearDown(self) -> None:
-        self.assertEqual([each for exchange in self.stripe.exchanges for each in violations(exchange)], [])
-
-    def boot(self) -> None:
-        super().boot()
-        self.stripe.webhook_url = self.webhook = f"http://127.0.0.1:{self.ports['admin']}/stripe/webhook"
-
-    def subscribe(self, status: str = "active") -> Document:
-        return self.stripe.pay(self.choose("studio").json()["checkout_url"], status)
 
 
 class Subscriptions(StripeTest):

@@ -6,17 +6,15 @@ from concurrent.futures import ThreadPoolExecutor
 
 from connections import Response
 from described.values import ODD_TEXTS
+from fixtures.account_pages import OWNER, VIEWER, AccountPagesTest, find, shown
 from fixtures.mailboxes import MailServer
+from fixtures.new_games import KEY, PICKY
 from fixtures.pasting import snippets
 from laureld import Document
 from processes import run
-from test_account_pages import OWNER, VIEWER, AccountPagesTest, find, shown
 
 STUDIO = 'Fish & <b>"Games"'
 RUNNERS = {"curl": ["sh", "-c"], "JavaScript": ["node", "--input-type=module", "-e"], "Python": [sys.executable, "-c"]}
-PICKY: Document = {"columns": [{"name": "lap", "type": "integer", "min": 500}, {"name": "luck", "type": "decimal", "max": 0.5}],
-                   "builds": {"required": True}, "dimensions": ["clan", {"name": "car", "of": "run", "values": ['#1 "Jo\'s" \\ <é>']}]}
-KEY = "<mark>(.*?)</mark>"
 
 
 def paste_all(page: Response) -> None:

@@ -1,81 +1,24 @@
 """Signing in to the dashboard through OpenID Connect."""
 
-import contextlib
-import html
-import http.client
 import re
 import ssl
 import subprocess
 import sys
 import time
 from concurrent.futures import ThreadPoolExecutor, as_completed
-from urllib.parse import quote, urlsplit
 
 from configured import ConfiguredTest
-from connections import Response
+from fixtures.account_pages import totp
 from fixtures.identity_providers import SigningKey, openssl
-from fixtures.openid_providers import CLIENT_ID, CLIENT_SECRET, StandIn
+from fixtures.openid_providers import CLIENT_ID
+from fixtures.single_sign_on import DASHBOARD, PRODUCER, SignOnTest, StandInTest
 from html_forms import link
 from laureld import PROGRAMS, Document
 from processes import Child
-from test_account_pages import totp
 from visitors import Visitor
 from waiting import PATIENCE
 
-# Only a name: the tests send its paths to the node's port.
-DASHBOARD = "https://dashboard.example.com"
-PRODUCER = "producer@example.com"
 PASSWORD = "quartz lantern meadow 47"
-
-
-class SignOnTest(ConfiguredTest):
-    issuer: str
-    trust: ssl.SSLContext | None = None
-
-    def configure(self, *settings: str) -> None:
-        self.start(f"dashboard-url={DASHBOARD}", f"oidc-issuer={self.issuer}", f"oidc-client-id={CLIENT_ID}", *settings,
-                   LAUREL_OIDC_CLIENT_SECRET=CLIENT_SECRET)
-
-    def invite(self, email: str = PRODUCER, tenant: str = "default") -> str:
-        invitation = self.ask("POST", f"/admin/v1/tenants/{tenant}/invitations", {"email": email, "role": "owner"})
-        self.assertIn("url", invitation)
-        return link(invitation["url"]).fields["code"]
-
-    def new_visitor(self) -> Visitor:
-        return Visitor(self.ports["admin"])
-
-    def authorize(self, email: str = PRODUCER, start: str = "/sso") -> str:
-        """Takes a new visitor to the provider, and returns the address of the callback."""
-        self.visitor = self.new_visitor()
-        response = self.visitor.get(start)
-        if response.status == 503:
-            self.fail(self.node.line("single sign-on failed"))
-        url = urlsplit(response.headers["location"])
-        self.assertEqual(url.netloc, urlsplit(self.issuer).netloc)
-        connection = (http.client.HTTPSConnection(url.netloc, timeout=PATIENCE, context=self.trust) if self.trust
-                      else http.client.HTTPConnection(url.netloc, timeout=PATIENCE))
-        with contextlib.closing(connection):
-            connection.request("GET", f"{url.path}?{url.query}&login_hint={quote(email)}")
-            callback = connection.getresponse().headers["Location"]
-        self.assertTrue(callback.startswith(f"{DASHBOARD}/sso/callback?"), callback)
-        return callback
-
-    def sign_in(self, email: str = PRODUCER, start: str = "/sso") -> Response:
-        callback = self.authorize(email, start)
-        return self.visitor.get(callback)
-
-    def assert_admitted(self, response: Response, to: str = "/") -> None:
-        self.assertEqual((response.status, response.headers.get("location")), (303, to), response.text)
-        self.assertIn(PRODUCER, self.visitor.get("/account").text)
-
-    def assert_refused(self, response: Response, reason: str) -> None:
-        self.assertIn(reason, html.unescape(response.text))
-        self.assertEqual((response.status, response.headers.get("set-cookie")), (403, None))
-
-    def assert_logged(self, response: Response, reason: str) -> None:
-        self.assertEqual((response.status, response.headers.get("set-cookie")), (503, None), reason)
-        self.assertIn(reason, self.node.line("single sign-on failed"))
-        self.assertNotIn(reason, html.unescape(response.text))
 
 
 class RealProvider(SignOnTest):
@@ -107,15 +50,6 @@ class RealProvider(SignOnTest):
         copy = self.visitor.copy()
         self.assert_admitted(self.visitor.get(callback))
         self.assert_refused(copy.get(callback), "already used")
-
-
-class StandInTest(SignOnTest):
-    def setUp(self) -> None:
-        super().setUp()
-        self.provider = self.enterContext(StandIn(SigningKey(self.folder / "key.pem", "ES256")))
-        self.issuer = self.provider.url
-        self.configure()
-        self.invitation = self.invite()
 
 
 class Protocol(StandInTest):

@@ -4,14 +4,14 @@ import re
 import textwrap
 from functools import partial
 
+from fixtures.account_pages import OWNER, AccountPagesTest, find, shown
+from fixtures.new_games import KEY, PICKY
 from fixtures.pasting import paste, snippets
 from languages import examples
 from laureld import REPOSITORY, Document
 from pages import launch
 from playwright.sync_api import sync_playwright
 from processes import run
-from test_account_pages import OWNER, AccountPagesTest, find, shown
-from test_sign_up import KEY, PICKY
 from waiting import PATIENCE, eventually
 
 TEMPLATES = {"time-trial": "time-trial", "weekly-league": "league", "clan-war": "clan-war"}

@@ -8,7 +8,7 @@ import json
 import random
 import threading
 
-import test_mail
+from fixtures.mail import OWNER, MailTest
 from fixtures.players import SIGNER
 from laureld import PROGRAMS, Document
 from movable_clock import MovableClock
@@ -53,7 +53,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
                 self.server.closing.wait(PATIENCE)
 
 
-class Push(test_mail.MailTest):
+class Push(MailTest):
     # How many seconds the node's clock is ahead.
     lead = 0
 
@@ -248,7 +248,7 @@ class Push(test_mail.MailTest):
 
     def test_an_older_control_database_holds_runs_until_the_loss_is_accepted(self) -> None:
         path = self.subscribe("/deleted")["path"]
-        owner = self.administer("POST", "/tenants/default/members", email=test_mail.OWNER, role="owner")
+        owner = self.administer("POST", "/tenants/default/members", email=OWNER, role="owner")
         secret = self.administer("POST", f"/members/{owner['id']}/tokens", name="test")["token"]
         self.running.close()
         saved = {file: file.read_bytes() for file in self.node.data.glob("control.sqlite*")}
@@ -271,7 +271,7 @@ class Push(test_mail.MailTest):
         clock = MovableClock(self.folder)
         clock.set(1000)
         self.boot("clock-confirm-seconds=0", **clock.environment)
-        self.assertIn("accept-loss", self.box.take(test_mail.OWNER, "waiting for a verifier").text)
+        self.assertIn("accept-loss", self.box.take(OWNER, "waiting for a verifier").text)
         self.assertFalse(self.verifier.called.is_set())
         self.ask("DELETE", path)
         self.subscribe()
@@ -296,7 +296,7 @@ class Push(test_mail.MailTest):
         pull("bob")
 
     def test_owners_hear_once_of_a_missing_paused_or_failing_verifier(self) -> None:
-        self.administer("POST", "/tenants/default/members", email=test_mail.OWNER, role="owner")
+        self.administer("POST", "/tenants/default/members", email=OWNER, role="owner")
         clock = MovableClock(self.folder)
 
         def wait_until(seconds: int) -> str:
@@ -308,7 +308,7 @@ class Push(test_mail.MailTest):
             self.lead = seconds
             self.verifier.responses.pop("cid", None)
             self.boot("clock-confirm-seconds=0", **clock.environment)
-            return self.box.take(test_mail.OWNER, "waiting for a verifier").text
+            return self.box.take(OWNER, "waiting for a verifier").text
 
         run = self.play("ann")
         self.assertRegex(wait_until(90_000), "race has 1 run pending.*No webhook endpoint")

@@ -3,9 +3,9 @@
 import re
 from datetime import UTC, datetime
 
+from fixtures.account_pages import totp
 from fixtures.pasting import paste
 from playwright.sync_api import Page
-from test_account_pages import totp
 from waiting import eventually
 
 from first_day.service import Service

@@ -11,8 +11,7 @@ from datetime import UTC, datetime, timedelta
 from functools import partial
 from typing import Any
 
-import test_display
-from test_display import BOARD, GUEST, HARBOUR, HOME, MONA
+from fixtures.display import BOARD, GUEST, HARBOUR, HOME, MONA, DisplayTest
 from waiting import eventually
 
 ENDPOINTS = "/admin/v1/projects/default/endpoints"
@@ -55,7 +54,7 @@ class Channel(http.server.BaseHTTPRequestHandler):
             self.wfile.write(f"HTTP/1.1 {status}\r\nConnection: close\r\nContent-Length: {len(text)}\r\n\r\n{text}".encode())
 
 
-class Chat(test_display.DisplayTest):
+class Chat(DisplayTest):
     def setUp(self) -> None:
         super().setUp()
         self.server = self.enterContext(Services())

@@ -2,69 +2,18 @@
 
 import base64
 import csv
-import html
 import json
-import os
 import re
 import subprocess
 import uuid
-from typing import Any
 
-from configured import ConfiguredTest
+from fixtures.display import BOARD, GUEST, HARBOUR, HOME, LAP, MONA, MONK, ODD, PAGE, DisplayTest
 from guests import SIGN_IN, id_token
-from html_forms import Form, Page, link
-from laureld import PROGRAMS, REPOSITORY
-from waiting import PATIENCE, eventually
+from html_forms import Page, link
+from laureld import REPOSITORY
+from waiting import eventually
 
-LAP = {"type": "integer", "order": "asc", "format": "duration_ms"}
-HARBOUR = {"id": "harbour", "title": "Harbour <GP>", "columns": [LAP], "windows": [{"name": "weekly", "every": "week"}]}
-BOARD = "/v1/leaderboards/harbour"
-HOME = "/p/default"
-PAGE = f"{HOME}/leaderboards/harbour"
-MONA, MONK, ODD = (str(uuid.uuid5(uuid.NAMESPACE_OID, name)) for name in "abc")
-GUEST = "_guest:0cb1e29c-658c-4a14-95e6-0af593bd04cf"
 NAMES = {MONA: "Mona", MONK: "Monk", ODD: "=<i>x</i>"}
-
-
-class DisplayTest(ConfiguredTest):
-    def setUp(self) -> None:
-        super().setUp()
-        self.start("webhook-allow=127.0.0.1")
-        self.cookie = ""
-        self.browse(Form("POST", "/sign-in", {"token": (self.folder / "laurel-data/operator.key").read_text().strip()}))
-        self.cookie = self.response.headers["set-cookie"]
-
-    def do(self, method: str, path: str, body: object = None) -> Any:
-        response = self.ask(method, path, body)
-        self.assertNotIn("code", response)
-        return response
-
-    def submit(self, user: str, score: float, board: str = "harbour", **more: object) -> None:
-        self.do("POST", "/v1/scores/update", {"leaderboard": board, "user": user, "score": score, **more})
-
-    def laurel(self, *arguments: str, text: str = "") -> subprocess.CompletedProcess[str]:
-        variables = {f"LAUREL_{name.upper()}": f"http://127.0.0.1:{self.ports[name]}" for name in ("http", "admin")}
-        return subprocess.run([PROGRAMS / "laurel", *arguments], input=text, capture_output=True, text=True, cwd=self.folder,
-                              env=os.environ | variables, timeout=PATIENCE, check=False)
-
-    def browse(self, form: Form) -> str:
-        request, client = form.request(), self.connect("http" if form.path.startswith("/b/") else "admin")
-        client.request(request.method, request.target, request.body, request.headers | {"Cookie": self.cookie})
-        self.response = client.getresponse()
-        return self.response.read().decode()
-
-    def words(self, address: str) -> str:
-        """The text that a visitor reads, without code samples."""
-        return html.unescape(re.sub(r"(?s)<code>.*?</code>|<[^>]*>", "", self.browse(link(address))))
-
-    def await_words(self, address: str, text: str) -> None:
-        eventually(lambda: text in self.words(address))
-
-    def post(self, address: str, fields: dict[str, str]) -> int:
-        forms = Page(address, self.browse(link(address))).targets()
-        self.browse(next(form for form in forms if form.method == "POST" and fields.keys() <= form.fields.keys()
-                         and fields.get("do") in (None, form.fields.get("do"))).having(fields))
-        return self.response.status
 
 
 class Formats(DisplayTest):

@@ -6,8 +6,8 @@ from dataclasses import dataclass, field
 from typing import Any
 from urllib.parse import urlencode
 
-from test_display import LAP
-from test_file_uploads import UploadTest
+from fixtures.display import LAP
+from fixtures.uploads import UploadTest
 
 
 @dataclass

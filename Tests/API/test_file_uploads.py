@@ -1,15 +1,14 @@
 """Importing files in the dashboard."""
 
 import gzip
-import html
 import io
 import json
-import re
 import zipfile
 
-from html_forms import Form, Page, link
-from test_display import HOME, LAP, DisplayTest
-from test_imports import CLEAN, RECORDS, REFUSED, ROWS, SHEET, workbook
+from fixtures.display import HOME, LAP
+from fixtures.import_files import CLEAN, RECORDS, REFUSED, ROWS, SHEET, workbook
+from fixtures.uploads import UploadTest
+from html_forms import link
 from waiting import eventually
 
 FOREIGN = "Spieler;Punkte;Datum\nZoë;1.234;01/02/2024 12:00".encode("cp1252")
@@ -22,40 +21,6 @@ def repacked(parts: dict[str, str]) -> bytes:
         for name, content in ({name: source.read(name).decode() for name in source.namelist()} | parts).items():
             target.writestr(name, content)
     return result.getvalue()
-
-
-class UploadTest(DisplayTest):
-    def create(self, board: str = "race", **definition: object) -> None:
-        self.do("POST", "/v1/leaderboards", {"id": board, **definition})
-        self.board, self.path = board, f"{HOME}/leaderboards/{board}/import"
-
-    def send(self, fields: dict[str, str | bytes], end: bytes = b"--cut--\r\n") -> str:
-        """Returns the words of the next page."""
-        parts = [f'--cut\r\nContent-Disposition: form-data; name="{name}"\r\n\r\n'.encode()
-                 + (value.encode() if isinstance(value, str) else value) + b"\r\n" for name, value in fields.items()]
-        client = self.connect("admin")
-        headers = {"Cookie": self.cookie, "Content-Type": "multipart/form-data; boundary=cut"}
-        client.request("POST", self.path, b"".join(parts) + end, headers)
-        self.response = client.getresponse()
-        self.page = self.response.read().decode()
-        return html.unescape(re.sub("<[^>]*>", "", self.page))
-
-    def form(self, *, imports: bool) -> Form:
-        return next(form for form in Page(self.path, self.page).targets()
-                    if "content" in form.fields and ("confirm" in form.fields) == imports)
-
-    def adjust(self, options: dict[str, str]) -> str:
-        return self.send({**self.form(imports=False).fields, **options})
-
-    def confirm(self, **options: str) -> str:
-        return self.send({**self.form(imports=True).fields, **options})
-
-    def load(self, file: str | bytes) -> str:
-        self.assertIn("can be imported", self.send({"file": file}))
-        return self.confirm()
-
-    def top(self, query: str = "") -> list[tuple[str, float]]:
-        return [(entry["user"], entry["score"]) for entry in self.do("GET", f"/v1/leaderboards/{self.board}/top?{query}")["entries"]]
 
 
 class Uploads(UploadTest):

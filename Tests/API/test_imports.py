@@ -11,32 +11,13 @@ import subprocess
 from datetime import datetime
 from typing import Any
 
-import openpyxl
+from fixtures.import_files import CLEAN, RECORDS, REFUSED, ROWS, SHEET, workbook
 from laureld import PROGRAMS, REPOSITORY
 from ports import free_port
 from processes import Child, run
 from stage import SUM, Stage
 from waiting import PATIENCE, eventually
 
-ROWS = [("Zoë & Co", 1234.5, "2024-02-01T19:30:00Z"), ("007", 1000, "2024-03-25T00:00:00Z"), ("a,b", -0.125, "2024-01-02T00:05:00Z")]
-CLEAN = "user,score,at\n" + "".join(f'"{user}",{score},{at}\n' for user, score, at in ROWS)
-RECORDS = [dict(zip(["user", "score", "at"], row)) for row in ROWS]
-
-
-def workbook(*sheets: list[list[Any]], epoch: datetime = datetime(1899, 12, 30)) -> bytes:
-    book, file = openpyxl.Workbook(), io.BytesIO()
-    book.epoch = epoch
-    for rows in sheets:
-        sheet = book.create_sheet()
-        for row in rows:
-            sheet.append(row)
-    book.save(file)
-    return file.getvalue()
-
-
-SHEET: list[list[Any]] = [
-    ["Results"], [], [None, "Player", "Points", "Note", "Date"],
-    *([None, user, score, None, datetime.fromisoformat(at[:-1])] for user, score, at in ROWS)]
 SAME: list[tuple[str | bytes, str]] = [
     (CLEAN, ""), (CLEAN.replace("\n", "\r"), ""), (gzip.compress(CLEAN.encode()), ""),
     *((CLEAN.replace("\n", "\r\n").encode(name), "") for name in ("utf-8-sig", "utf-16", "utf-16-be", "utf-32")),
@@ -50,16 +31,6 @@ SAME: list[tuple[str | bytes, str]] = [
     ("user|score|at\nZoë & Co|1 234.5|Thu, 1 Feb 2024 21:30:00 +0200\n007|1e3|March 25th, 2024\na,b|-0.125|1704153900000", ""),
     (json.dumps(RECORDS, indent=2), ""), ("\n".join(map(json.dumps, RECORDS)), ""), (json.dumps({"next": None, "entries": RECORDS}), ""),
     (workbook([["Read me"]], SHEET), ""), (workbook(SHEET, SHEET[:4], epoch=datetime(1904, 1, 1)), "--sheet Sheet1"),
-]
-REFUSED: list[tuple[str | bytes, str]] = [
-    ("", "empty"), ("user,score\n", "no scores"), (CLEAN.encode("cp1252"), "Line 2 isn't UTF-8"), (b"\xd0\xcf\x11\xe0", ".xls"),
-    ("wer;score\na;1", "--user. The columns are 'wer', 'score'"), ("user,score,score\na,1,2", "Two columns"),
-    ("user;score\na;1\nb;1.234", "row 3: '1.234' in column 'score' can mean two things"), ("user,score,at\na,1,01/02/2024", "--dates"),
-    ("user,score,at\na,1,13/02/24", "isn't a time"), ("user,score\na,1,5", "3 cells"), ('user,score\n"a,1\nb,2', "Row 2 opens a quote"),
-    ("user,score\na,NaN", "isn't a number"), ("user,score\na,", "isn't a number"), ("user,score\n7.65612E+16,1", "rounded"),
-    (workbook([["user", "score"], [76561198012345678, 1]]), "rounded"), (workbook(SHEET, SHEET), "--sheet"),
-    ('user,score\na,"1,234"', "--decimal"), ('// Scores\n{"user":"a","score":1}', "Line 1 isn't JSON"),
-    (workbook(SHEET)[:-30], "cut off"), ('{"user":"a","score":1}\n{"user"', "Line 2"), ("leaderboard,user,score\na b,c,1", "--leaderboard"),
 ]
 
 

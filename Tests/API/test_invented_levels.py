@@ -1,7 +1,7 @@
 """Levels that a player makes up."""
 
+from fixtures.display import BOARD, HARBOUR, DisplayTest
 from player_tokens import SIGNING_KEYS, token
-from test_display import BOARD, HARBOUR, DisplayTest
 from test_level_management import TRACK, LevelTest
 from waiting import eventually
 

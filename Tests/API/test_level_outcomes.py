@@ -7,10 +7,10 @@ import threading
 from typing import Any
 
 import test_chat
-import test_display
 import test_outlets
 from client import Client
 from configured import ConfiguredTest
+from fixtures.display import DisplayTest
 from laureld import Document
 from processes import run
 from waiting import PATIENCE, eventually
@@ -29,7 +29,7 @@ def record(score: int, previous: int) -> list[Document]:
              "previous_score": previous, "rank": 1, "previous_rank": 1, "windows": []}]
 
 
-class LevelOutcomes(test_display.DisplayTest):
+class LevelOutcomes(DisplayTest):
     def send(self, method: str, path: str, body: object = None, key: str = "") -> Any:
         headers = {"X-Api-Key": self.key, "Content-Type": "application/x-ndjson" if path.endswith("bulk") else "application/json"}
         with contextlib.closing(self.connect()) as client:

@@ -1,9 +1,9 @@
 """Levels and overall standings in the dashboard and on public pages."""
 
+from fixtures.display import BOARD, HARBOUR, HOME, PAGE, DisplayTest
 from html_forms import Form
 from pages import each_look, flaws, launch
 from playwright.sync_api import expect, sync_playwright
-from test_display import BOARD, HARBOUR, HOME, PAGE, DisplayTest
 from waiting import PATIENCE, eventually
 
 ALPS = f"{PAGE}/level?dimension=track&value=alps"

@@ -16,12 +16,12 @@ from urllib.request import Request, urlopen
 
 from client import Client
 from configured import ConfiguredTest
+from fixtures.import_files import workbook
 from laureld import PROGRAMS
 from player_tokens import token
 from processes import run
 from servers import Cluster
 from stage import SUM, Stage
-from test_imports import workbook
 from waiting import PATIENCE, eventually
 
 USERS = ["Total", "Summer", "1E+10", "007", "=1+1", "'=x", "a;b", ' "q" ', "名😀", "é", "e\u0301", "#N/A", "user", "null", "1,5", "-1"]

@@ -6,7 +6,7 @@ import json
 from concurrent.futures import ThreadPoolExecutor
 
 from connections import RedisClient
-from test_file_uploads import UploadTest
+from fixtures.uploads import UploadTest
 from waiting import eventually
 
 TENANT = "/admin/v1/tenants/acme"

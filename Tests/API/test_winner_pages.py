@@ -5,8 +5,8 @@ import re
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
+from fixtures.display import BOARD, HOME, PAGE, DisplayTest
 from html_forms import Form, Page, link
-from test_display import BOARD, HOME, PAGE, DisplayTest
 from waiting import eventually
 
 # No test runs into the end of this week.

@@ -36,10 +36,14 @@ class Laureld:
     """A node that runs in `folder`. Entering its context waits until it serves, and leaving it kills the node.
 
     Settings are `name=value`, and the last of a name applies. `program` may include a wrapper or flags. The output is appended to `log`.
+    A node that `is_detached` gets no signals from the terminal.
     """
 
+    # Seconds that a start, a stop or a request may take.
+    patience = PATIENCE
+
     def __init__(self, folder: Path, *settings: str, data: Path | None = None, program: Sequence[str | Path] = (PROGRAMS / "laureld",),
-                 environment: Mapping[str, str] | None = None, log: Path | None = None) -> None:
+                 environment: Mapping[str, str] | None = None, log: Path | None = None, is_detached: bool = False) -> None:
         if log is None:
             # Outside the folder, whose files some tests search.
             descriptor, name = tempfile.mkstemp(prefix="laureld-")
@@ -49,7 +53,8 @@ class Laureld:
         command = [*program, *(["--data-dir", str(data)] if data else []), *(f"--set={each}" for each in settings)]
         with log.open("ab") as file:
             self._start = self._cursor = file.tell()
-            self.process = subprocess.Popen(command, cwd=folder, env=environment, stdin=subprocess.DEVNULL, stdout=file, stderr=file)
+            self.process = subprocess.Popen(command, cwd=folder, env=environment, stdin=subprocess.DEVNULL, stdout=file, stderr=file,
+                                            start_new_session=is_detached)
         self._ports: dict[str, int] = {}
 
     def __enter__(self) -> Self:
@@ -71,7 +76,7 @@ class Laureld:
     def stop(self) -> None:
         """An orderly stop, which must succeed."""
         self.process.terminate()
-        assert self.process.wait(PATIENCE) == 0, f"laureld stopped with {self.process.returncode}:\n{self.output()[-6000:]}"
+        assert self.process.wait(self.patience) == 0, f"laureld stopped with {self.process.returncode}:\n{self.output()[-6000:]}"
 
     def output(self) -> str:
         return self.log.read_bytes()[self._start:].decode(errors="replace")
@@ -98,7 +103,7 @@ class Laureld:
     def administer(self, method: str, path: str, body: object = None) -> Any:
         """A request to the admin API as the operator, which must succeed."""
         headers = {"Authorization": f"Bearer {self.secret('operator.key')}", "Content-Type": "application/json"}
-        with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.port("admin"), timeout=PATIENCE)) as admin:
+        with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.port("admin"), timeout=self.patience)) as admin:
             admin.request(method, f"/admin/v1{path}", None if body is None else json.dumps(body), headers)
             response = admin.getresponse()
             document = json.load(response)
@@ -107,7 +112,7 @@ class Laureld:
 
     def _find(self, words: str, offset: int) -> tuple[str, int]:
         """Returns the line and the offset of its end."""
-        deadline, line = time.monotonic() + PATIENCE, b""
+        deadline, line = time.monotonic() + self.patience, b""
         with self.log.open("rb") as file:
             file.seek(offset)
             while True:

@@ -349,12 +349,12 @@ torture-analytics: test-build ## Compare analytics with a plain count of ten mil
 torture-cluster: programs ## Inject faults into a cluster under load (root): ROUNDS=100 kills of owners, LOG_ROUNDS=20 of log leaders, POWER_CUTS=5
 	.ci/install e2fsprogs iproute2 mount nftables openssl postgresql python3 python3-pip python3-yaml util-linux
 	.ci/install-nats
-	python3 cluster/faults/play.py .build-release/release/laureld .build-nats/nats-server \
+	$(python) cluster/faults/play.py .build-release/release/laureld .build-nats/nats-server \
 		--pause-limit 1.5 --rounds $(ROUNDS) --log-rounds $(LOG_ROUNDS) --power-cuts $(POWER_CUTS) \
 		$(or $(ARGS),$(further_faults))
-	$(if $(ARGS),,python3 cluster/faults/play.py .build-release/release/laureld .build-nats/nats-server \
+	$(if $(ARGS),,$(python) cluster/faults/play.py .build-release/release/laureld .build-nats/nats-server \
 		--shards 64 --boards 16 --pause-limit 1.5 --rounds 10 --fault crash-owner:rounds=5 --fault restart-owner:rounds=5)
-	$(if $(ARGS),,python3 cluster/faults/play.py .build-release/release/laureld .build-nats/nats-server \
+	$(if $(ARGS),,$(python) cluster/faults/play.py .build-release/release/laureld .build-nats/nats-server \
 		--shards 64 --boards 256 --pause-limit 1.5 --set cluster-hot-reads=2 --schedule cluster/faults/growing.yaml)
 
 drill: programs ## Inject each fault of the runbooks, and check the alerts and doctor (root; ARGS="--list" or "nodes.dead_node")

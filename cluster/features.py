@@ -1,15 +1,16 @@
 """What `launch.py --all-features` adds to a local cluster: Postgres for the history, and the settings that are off by default."""
 
+import math
 import os
 import shutil
 import signal
 import subprocess
 import sys
 import tempfile
-import time
 from pathlib import Path
 
 from ports import free_port
+from waiting import eventually
 
 
 class Features:
@@ -56,13 +57,14 @@ class Features:
     def start(self) -> subprocess.Popen[bytes]:
         address, log = ["-h", "127.0.0.1", "-p", str(self.port)], self.directory / "logs/postgres.log"
         with log.open("a") as output:
-            self.process = subprocess.Popen(
+            self.process = process = subprocess.Popen(
                 [self.tools / "postgres", "-D", self.create_database(), "-k", "", "-N", "300", *address], cwd="/", user=self.user,
                 stdin=subprocess.DEVNULL, stdout=output, stderr=output, start_new_session=True)
-        while subprocess.call([self.tools / "pg_isready", "--quiet", *address]):
-            if self.process.poll() is not None:
-                sys.exit(f"Postgres has ended, see {log}")
-            time.sleep(0.2)
+        # A recovery may take any time.
+        eventually(lambda: process.poll() is not None or subprocess.call([self.tools / "pg_isready", "--quiet", *address]) == 0,
+                   seconds=math.inf)
+        if process.poll() is not None:
+            sys.exit(f"Postgres has ended, see {log}")
         print(f"postgres: 127.0.0.1:{self.port}, pid {self.process.pid}")
         print(f"customers' dashboard: http://127.0.0.1:{self.dashboard}, backup: {self.directory}/backup")
         return self.process

@@ -21,39 +21,32 @@ Everything listens on the loopback address and shares one disk: this shows how a
 from __future__ import annotations
 
 import argparse
-import http.client
 import json
 import os
 import secrets
 import shlex
 import shutil
 import signal
-import socket
 import subprocess
 import sys
 import time
 from collections.abc import Callable, Iterable
 from pathlib import Path
-from typing import Any, NoReturn, TypeVar
+from typing import Any, NoReturn
 
+# Users run this program directly, without Tests/Harness/python.
+sys.path.insert(1, str(Path(__file__).resolve().parents[1] / "Tests/Harness"))
 from failures import keep_logs
 from features import Features
+from laureld import Laureld
 from ports import free_ports
+from probes import is_ready, listens
+from waiting import eventually
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 SERVERS = 3
 
 Document = dict[str, Any]
-Found = TypeVar("Found")
-
-
-def status(port: int, path: str) -> int | None:
-    try:
-        connection = http.client.HTTPConnection("127.0.0.1", port, timeout=2)
-        connection.request("GET", path)
-        return connection.getresponse().status
-    except OSError:
-        return None
 
 
 def batch_scheduling() -> list[str]:
@@ -105,11 +98,15 @@ class Cluster:
     def start(self, name: str, command: list[str], environment: dict[str, str]) -> None:
         # They tell the CLI where node-1 is, but a node would take them for its own addresses.
         inherited = {name: value for name, value in os.environ.items() if name not in ("LAUREL_ADMIN", "LAUREL_HTTP")}
-        with open(os.path.join(self.directory, "logs", name + ".log"), "a") as log:
+        variables, path = inherited | environment, Path(self.directory, "logs", name + ".log")
+        if name.startswith("node"):
+            self.processes[name] = Laureld(Path.cwd(), program=command, environment=variables, log=path, is_detached=True).process
+            return
+        with path.open("a") as log:
             self.processes[name] = subprocess.Popen(
-                command, env={**inherited, **environment}, stdin=subprocess.DEVNULL, stdout=log, stderr=log, start_new_session=True)
+                command, env=variables, stdin=subprocess.DEVNULL, stdout=log, stderr=log, start_new_session=True)
 
-    # faults/ overrides these.
+    # For subclasses, such as that of Tests/Drill.
 
     def server_configuration(self) -> str:
         return os.path.join(HERE, "jetstream", "server.conf")
@@ -203,14 +200,14 @@ class Cluster:
 
     def wait_for_node(self, index: int) -> None:
         name = f"node-{index + 1}"
-        # Longer than a node waits for NATS, so that its own reason is in its log.
-        for _ in range(1200):
-            if status(self.http_port(index), "/readyz") == 200:
-                return
-            if (code := self.processes[name].poll()) is not None:
-                self.fail(name, f"has ended with status {code}")
-            time.sleep(0.1)
-        self.fail(name, "is not ready after two minutes")
+        process = self.processes[name]
+        try:
+            # Longer than a node waits for NATS, so that its own reason is in its log.
+            eventually(lambda: is_ready(self.http_port(index)) or process.poll() is not None, seconds=120)
+        except AssertionError:
+            self.fail(name, "is not ready after two minutes")
+        if process.poll() is not None:
+            self.fail(name, f"has ended with status {process.returncode}")
 
     def fail(self, name: str, problem: str) -> NoReturn:
         logs = Path(self.directory, "logs")
@@ -324,18 +321,12 @@ class Wish:
         return answer
 
 
-def wait_for(what: str, condition: Callable[[], Found | None]) -> Found:
-    for _ in range(600):
-        found = condition()
-        if found:
-            return found
-        time.sleep(0.1)
-    sys.exit(f"{what} after a minute")
-
-
-def listens(port: int) -> bool:
-    with socket.socket() as probe:
-        return probe.connect_ex(("127.0.0.1", port)) == 0
+def exit_unless(find: Callable[[], Any], problem: str) -> Any:
+    """Users get a sentence, not a traceback."""
+    try:
+        return eventually(find, seconds=60)
+    except AssertionError:
+        sys.exit(f"{problem} after a minute")
 
 
 def bring_back(directory: str, name: str) -> None:
@@ -345,22 +336,20 @@ def bring_back(directory: str, name: str) -> None:
         sys.exit(f"there is no cluster in {directory}")
     wish = Wish(directory, name)
     wish.make()
-    for _ in range(50):
-        if not os.path.exists(wish.path):
-            break
-        time.sleep(0.1)
-    else:
+    try:
+        eventually(lambda: not os.path.exists(wish.path), seconds=5)
+    except AssertionError:
         wish.take()
         sys.exit(f"no cluster with a {name} is running in {directory}")
-    answer = wait_for(f"{name} is not started", wish.answered)
+    answer = exit_unless(wish.answered, f"{name} is not started")
     if "problem" in answer:
         sys.exit(answer["problem"])
     logs = f"see {directory}/logs/{name}.log: it is not ready"
     if "http" in answer:
-        wait_for(logs, lambda: status(answer["http"], "/readyz") == 200)
+        exit_unless(lambda: is_ready(answer["http"]), logs)
         print(f"{name} is back: http://127.0.0.1:{answer['http']}, pid {answer['pid']}")
     else:
-        wait_for(logs, lambda: listens(answer["port"]))
+        exit_unless(lambda: listens(answer["port"]), logs)
         print(f"{name} is back: 127.0.0.1:{answer['port']}, pid {answer['pid']}")
 
 

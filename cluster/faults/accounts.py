@@ -6,12 +6,15 @@ Between writes each client looks up one of its acknowledged users at any node: a
 
 import collections
 import http.client
+import itertools
 import json
 import random
 import threading
 import time
 from collections.abc import Callable
-from typing import Any, TypeVar
+from typing import Any
+
+from waiting import eventually
 
 BOARDS = [f"faults-{number}" for number in range(4)]
 # Timeout of a client in seconds. After it, the outcome is unknown.
@@ -22,20 +25,10 @@ REFUSALS = {"unavailable", "overloaded", "no_space", "shard_corrupted"}
 # A leaderboard and a user.
 Entry = tuple[str, str]
 Document = dict[str, Any]
-Found = TypeVar("Found")
 
 
-def eventually(what: str, condition: Callable[[], Found | None], seconds: float = 120, interval: float = 0.05) -> Found:
-    end = time.monotonic() + seconds
-    while not (found := condition()):
-        if time.monotonic() > end:
-            raise TimeoutError(f"timed out after {seconds} s, waiting until {what}")
-        time.sleep(interval)
-    return found
-
-
-class Node:
-    """One connection to a node."""
+class Connection:
+    """One connection to a node, which is opened again after a failure."""
 
     def __init__(self, host: str, key: str, port: int = 8080, seconds: float = PATIENCE) -> None:
         self.host, self.key, self.port, self.seconds = host, key, port, seconds
@@ -71,7 +64,8 @@ class Node:
                 raise ValueError(f"{method} {path}: {status} {document}")
             return document if status == 200 else None
 
-        return eventually(f"{method} {path} succeeds", attempt)
+        document: Document = eventually(attempt, f"{method} {path} succeeds")
+        return document
 
     def close(self) -> None:
         if self.connection is not None:
@@ -98,8 +92,8 @@ class Load:
         self.threads.append(threading.Thread(target=client, args=arguments, daemon=True))
         self.threads[-1].start()
 
-    def connect(self) -> list[Node]:
-        return [Node(host, self.key) for host in self.hosts]
+    def connect(self) -> list[Connection]:
+        return [Connection(host, self.key) for host in self.hosts]
 
     def stop(self) -> None:
         self.is_over = True
@@ -121,7 +115,7 @@ class Load:
             if mine:
                 self.look(choices.choice(nodes), *(mine[-1] if number % 2 else choices.choice(mine)))
 
-    def write(self, node: Node, board: str, user: str) -> bool:
+    def write(self, node: Connection, board: str, user: str) -> bool:
         """Whether it was acknowledged."""
         began = time.monotonic()
         fate = self.fate(*node.ask("POST", "/v1/scores/update", {"leaderboard": board, "user": user, "score": 1}))
@@ -148,7 +142,7 @@ class Load:
                 self.surprises.append(f"{status} {document}")
         return "unknown"
 
-    def look(self, node: Node, board: str, user: str) -> None:
+    def look(self, node: Connection, board: str, user: str) -> None:
         status, document = node.ask("GET", f"/v1/leaderboards/{board}/rank/{user}")
         if status == 404 or (status == 200 and document["score"] < 1):
             with self.lock:
@@ -162,38 +156,29 @@ class Load:
         with self.lock:
             return max(ended - began for began, ended in self.times if began > moment)
 
-    def wait_for(self, count: int, seconds: float = 120) -> None:
+    def wait_for_writes(self, count: int) -> None:
         """Waits until `count` more writes are acknowledged."""
-        due, end = self.acknowledged_count() + count, time.monotonic() + seconds
-        while self.acknowledged_count() < due:
-            if time.monotonic() > end:
-                raise TimeoutError(f"no {count} writes were acknowledged in {seconds} s")
-            time.sleep(0.005)
+        due = self.acknowledged_count() + count
+        eventually(lambda: self.acknowledged_count() >= due, f"{count} writes are acknowledged", steady=True)
 
-    def first_after(self, moment: float, seconds: float = 120) -> float:
+    def first_after(self, moment: float) -> float:
         """Time from `moment` to the first acknowledgement of a write that was sent after it."""
-        end = time.monotonic() + seconds
-        while time.monotonic() < end:
-            ends = []
+        def ends() -> list[float]:
             with self.lock:
                 # They are almost sorted by their ends.
-                for began, ended in reversed(self.times):
-                    if ended < moment:
-                        break
-                    if began > moment:
-                        ends.append(ended)
-            if ends:
-                return min(ends) - moment
-            time.sleep(0.005)
-        raise TimeoutError(f"no write was acknowledged in {seconds} s")
+                recent = itertools.takewhile(lambda times: times[1] >= moment, reversed(self.times))
+                return [ended for began, ended in recent if began > moment]
+
+        first: float = min(eventually(ends, "a write is acknowledged", steady=True))
+        return first - moment
 
 
-def make_board(node: Node, board: str, **rules: object) -> None:
+def make_board(node: Connection, board: str, **rules: object) -> None:
     definition = {"id": board, "columns": [{"name": "points", "type": "integer", "operator": "sum"}], **rules}
-    eventually(f"{board} is created", lambda: node.ask("POST", "/v1/leaderboards", definition)[0] in (200, 201, 409))
+    eventually(lambda: node.ask("POST", "/v1/leaderboards", definition)[0] in (200, 201, 409), f"{board} is created")
 
 
-def read_board(node: Node, board: str) -> dict[str, int]:
+def read_board(node: Connection, board: str) -> dict[str, int]:
     """All entries of a board. Repeats failed requests."""
     found: dict[str, int] = {}
     cursor = ""

@@ -5,7 +5,8 @@ import random
 import time
 
 import accounts
-from accounts import Entry, eventually
+from accounts import Entry
+from waiting import eventually
 
 BOARDS = [f"prizes-{number}" for number in range(4)]
 BATCH = 100
@@ -20,14 +21,14 @@ class Claims:
         self.paid: dict[Entry, list[str]] = {}
         load.spawn(self.run)
 
-    def play_season(self, node: accounts.Node, board: str) -> str:
+    def play_season(self, node: accounts.Connection, board: str) -> str:
         """Returns the query that names a closed season, in which every user has won."""
         accounts.make_board(node, board, windows=[{"name": "monthly", "every": "month"}], rewards=[{"name": "all", "percent": 100}])
         for start in range(0, len(self.users), BATCH):
             updates = [{"leaderboard": board, "user": user, "score": 1} for user in self.users[start:start + BATCH]]
             node.insist("POST", "/v1/scores/update", {"updates": updates})
         query: str = "window=monthly&season=" + node.insist("POST", f"/v1/leaderboards/{board}/seasons/end?window=monthly")["season"]
-        eventually("the season is final", lambda: node.insist("GET", f"/v1/leaderboards/{board}/rewards?{query}")["final"])
+        eventually(lambda: node.insist("GET", f"/v1/leaderboards/{board}/rewards?{query}")["final"], "the season is final")
         return query
 
     def run(self) -> None:
@@ -43,7 +44,7 @@ class Claims:
             if self.load.is_over:
                 return
 
-    def claim(self, node: accounts.Node, entry: Entry, device: str) -> bool:
+    def claim(self, node: accounts.Connection, entry: Entry, device: str) -> bool:
         """Whether the response is final."""
         board, user = entry
         status, document = node.ask("POST", f"/v1/leaderboards/{board}/rewards/{user}/claim?{self.seasons[board]}", once=f"{user}-{device}")
@@ -53,10 +54,10 @@ class Claims:
             self.load.fate(status, document)
         return bool(status and status < 500)
 
-    def check(self, node: accounts.Node) -> dict[str, list[Entry]]:
+    def check(self, node: accounts.Connection) -> dict[str, list[Entry]]:
         """Claims every reward once more, which succeeds if the cluster has lost a claim."""
         for entry in self.paid:
-            eventually("a claim gets a response", functools.partial(self.claim, node, entry, "console"))
+            eventually(functools.partial(self.claim, node, entry, "console"), "a claim gets a response")
         return compare(self.paid)
 
 

@@ -14,8 +14,10 @@ from signal import SIGQUIT
 import accounts
 import disks
 import jetstream
-from accounts import Document, eventually
+from accounts import Document
+from laureld import Laureld
 from network import HUB, Host
+from waiting import eventually
 
 SERVERS = 3
 ADMIN_PORT = 8081
@@ -28,6 +30,7 @@ class Deployment:
         self.hosts = [Host(index + 1) for index in range(options.nodes)]
         self.folders = [self.directory / "cluster/hosts" / host.address for host in self.hosts]
         self.processes: dict[str, subprocess.Popen[bytes]] = {}
+        self.environment = {key: value for key, value in os.environ.items() if not key.startswith("LAUREL_")}
         self.disks: list[disks.Disk] = []
         # The nodes that still run the previous release.
         self.old = set(range(options.nodes)) if options.previous else set()
@@ -47,7 +50,7 @@ class Deployment:
                 self.mount(place)
         for index in range(SERVERS):
             self.start_server(index)
-        self.start_node(0, "--set", "cluster-log-create-once=true")
+        self.start_node(0, "cluster-log-create-once=true")
         for index in range(1, len(self.hosts)):
             self.start_node(index)
         self.wait_until_balanced()
@@ -61,10 +64,11 @@ class Deployment:
         subprocess.run(["sync", "--file-system", place], check=True)
 
     def spawn(self, name: str, *command: str | Path, user: str | None = None) -> None:
-        environment = {key: value for key, value in os.environ.items() if not key.startswith("LAUREL_")}
+        """Starts a server that the nodes need."""
         with open(self.directory / f"logs/{name}.log", "a") as log:
             self.processes[name] = subprocess.Popen(
-                command, env=environment, cwd="/", stdin=subprocess.DEVNULL, stdout=log, stderr=log, user=user, start_new_session=True)
+                command, env=self.environment, cwd="/", stdin=subprocess.DEVNULL, stdout=log, stderr=log, user=user,
+                start_new_session=True)
 
     def start_postgres(self) -> None:
         tools, data = max(Path("/usr/lib/postgresql").glob("*/bin")), self.directory / "postgres"
@@ -75,13 +79,13 @@ class Deployment:
                        check=True, cwd="/", user="postgres", stdout=subprocess.DEVNULL)
         (data / "pg_hba.conf").write_text("host all all samenet trust\n")
         self.spawn("postgres", tools / "postgres", "-D", data, "-F", "-k", "", "-h", HUB, user="postgres")
-        eventually("Postgres is ready", lambda: subprocess.call([tools / "pg_isready", "-q", "-h", HUB, "-U", "postgres"]) == 0)
+        eventually(lambda: subprocess.call([tools / "pg_isready", "-q", "-h", HUB, "-U", "postgres"]) == 0, "Postgres is ready")
 
     def start_server(self, index: int) -> None:
         self.spawn(f"nats-{index + 1}", *self.hosts[index].enter, "chrt", "--batch", "0",
                    self.options.nats_server, "-c", self.folders[index] / "nats.conf")
 
-    def start_node(self, index: int, *arguments: str) -> None:
+    def start_node(self, index: int, *overrides: str) -> None:
         name, program, settings = f"node-{index + 1}", self.options.laureld, self.folders[index] / "laurel.yaml"
         if index in self.old:
             program = self.options.previous
@@ -90,9 +94,11 @@ class Deployment:
             settings = settings.with_name("previous.yaml")
             settings.touch(0o600)
             settings.write_text("".join(lines))
-        self.spawn(name, *self.hosts[index].enter, program, "--config", settings, *arguments)
-        node, process = accounts.Node(self.hosts[index].address, ""), self.processes[name]
-        eventually(f"{name} is ready", lambda: process.poll() is not None or node.ask("GET", "/readyz")[0] == 200)
+        self.processes[name] = process = Laureld(
+            Path("/"), *overrides, program=[*self.hosts[index].enter, program, "--config", settings], environment=self.environment,
+            log=self.directory / f"logs/{name}.log", is_detached=True).process
+        node = accounts.Connection(self.hosts[index].address, "")
+        eventually(lambda: process.poll() is not None or node.ask("GET", "/readyz")[0] == 200, f"{name} is ready")
         if process.poll() is not None:
             raise ChildProcessError(f"{name} has ended")
 
@@ -126,7 +132,7 @@ class Deployment:
 
     def admin(self, method: str, path: str, body: object = None) -> Document:
         """The first node's response, or an empty one while it is unavailable."""
-        node = accounts.Node(self.hosts[0].address, self.key("operator"), ADMIN_PORT, seconds=10)
+        node = accounts.Connection(self.hosts[0].address, self.key("operator"), ADMIN_PORT, seconds=10)
         status, document = node.ask(method, f"/admin/v1/{path}", body)
         if status in (400, 401, 403, 404):
             raise ValueError(f"{method} {path}: {status} {document}")
@@ -147,7 +153,7 @@ class Deployment:
             is_spread = len({shard.get("owner") for shard in shards}) == min(self.shards, len(self.hosts))
             return is_spread and all(map(is_settled, shards))
 
-        eventually("every node has its share of the shards", is_balanced, interval=0.2)
+        eventually(is_balanced, "every node has its share of the shards")
 
     def claim(self) -> tuple[int, int]:
         """The epoch of the first shard's newest claim, and the node that logged it."""
@@ -179,10 +185,11 @@ class Deployment:
                         return reply
             return None
 
-        return eventually(f"the log replies to {question}", ask)
+        reply: Document = eventually(ask, f"the log replies to {question}")
+        return reply
 
     def log_leader(self) -> int:
-        leader: str = eventually("the log has a leader", lambda: self.ask_log("INFO").get("cluster", {}).get("leader"))
+        leader: str = eventually(lambda: self.ask_log("INFO").get("cluster", {}).get("leader"), "the log has a leader")
         return int(leader.split("-")[1]) - 1
 
     def wait_until_current(self) -> None:
@@ -191,4 +198,4 @@ class Deployment:
             return len(replicas) == 2 and all(each.get("current") and not each.get("offline") for each in replicas)
 
         # A deposed leader needs 2 s to discard each uncommitted append, and may have one for every shard.
-        eventually("the log's replicas are current", is_current, seconds=120 + 2 * self.shards, interval=0.25)
+        eventually(is_current, "the log's replicas are current", seconds=120 + 2 * self.shards)

@@ -12,7 +12,7 @@ from accounts import Entry
 PATIENCE = 60
 
 
-def check(node: accounts.Node, kind: str, boards: Collection[str], due: Collection[Entry]) -> dict[str, list[Entry]]:
+def check(node: accounts.Connection, kind: str, boards: Collection[str], due: Collection[Entry]) -> dict[str, list[Entry]]:
     seen: collections.Counter[Entry] = collections.Counter()
     cursor, end = "", time.monotonic() + PATIENCE
     while True:

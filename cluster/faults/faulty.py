@@ -6,6 +6,7 @@ from collections.abc import Iterator
 
 import accounts
 from deployment import SERVERS, Deployment
+from waiting import eventually
 
 LOG_PORT, ROUTE_PORT, GOSSIP_PORT = 4222, 6222, 7946
 
@@ -64,18 +65,15 @@ class Faults:
     def divide(self, factor: int = 4, kills: int = 0) -> Iterator[float]:
         """Multiplies the shards, while nodes are killed in turn."""
         began, count = time.monotonic(), self.cluster.shards * factor
-        accounts.eventually("the order to divide is taken", lambda: self.cluster.divide(count) is not None)
+        eventually(lambda: self.cluster.divide(count) is not None, "the order to divide is taken")
         yield began
         for number in range(kills):
-            self.load.wait_for(100)
+            self.load.wait_for_writes(100)
             index = number % self.cluster.options.nodes
             self.cluster.kill(f"node-{index + 1}")
             time.sleep(2)
             self.cluster.start_node(index)
-        while not self.cluster.divide(count):
-            if time.monotonic() > began + 600:
-                raise TimeoutError("the shards aren't divided after ten minutes")
-            time.sleep(0.5)
+        eventually(lambda: self.cluster.divide(count), "the shards are divided within ten minutes", seconds=began + 600 - time.monotonic())
         self.cluster.shards = count
         print(f"{count} shards after {time.monotonic() - began:.1f} s; a write took at most {self.load.longest_since(began):.2f} s")
 

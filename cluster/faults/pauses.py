@@ -6,6 +6,7 @@ import random
 import time
 
 import accounts
+from waiting import eventually
 
 PROBES_MAX = 16
 # Seconds between two writes of a probe. A measured pause includes them.
@@ -32,7 +33,7 @@ class Probes:
         """Waits until every leaderboard takes writes, and returns the longest pause that ended after `moment`."""
         now = time.monotonic()
         # The first acknowledgement may have been on its way already.
-        accounts.eventually("every leaderboard takes writes", lambda: all(ends[-2:][0] > now for ends in self.ends.values()))
+        eventually(lambda: all(ends[-2:][0] > now for ends in self.ends.values()), "every leaderboard takes writes")
         return max(longest_gap(ends, moment) for ends in self.ends.values())
 
 

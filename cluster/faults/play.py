@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Injects faults into a Laurel cluster on this machine under load, and checks that nothing acknowledged is lost.
 
     play.py LAURELD NATS_SERVER [--fault kill-owner] [--fault stop-owner:seconds=8] [--schedule FILE] [--rounds 100]
@@ -83,7 +82,7 @@ def play(cluster: Deployment, load: accounts.Load, plan: Plan) -> dict[str, list
     times: dict[str, list[float]] = {}
     faults, probes = faulty.Faults(cluster, load), Probes(load)
     for number, (name, terms) in enumerate(plan, 1):
-        load.wait_for(50)
+        load.wait_for_writes(50)
         steps = getattr(faults, name.replace("-", "_"))(**terms)
         began = next(steps)
         if name in faulty.PROBED:
@@ -102,7 +101,7 @@ def play(cluster: Deployment, load: accounts.Load, plan: Plan) -> dict[str, list
             times.setdefault(f"{name}, {what}", []).append(seconds)
         print(f"{number}/{len(plan)} {name}:", *(f"{what} {seconds:.2f} s," for what, seconds in taken.items()),
               f"{load.acknowledged_count()} acknowledged so far", flush=True)
-    load.wait_for(50)
+    load.wait_for_writes(50)
     return times
 
 

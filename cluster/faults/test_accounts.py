@@ -1,4 +1,4 @@
-"""Canaries: the checks of the fault launcher can fail. `python3 -m unittest discover -s cluster/faults`."""
+"""Canaries: the checks of the fault launcher can fail. `Tests/Harness/python -m unittest discover -s cluster/faults`."""
 
 import unittest
 from collections import Counter
@@ -27,11 +27,11 @@ class Comparison(unittest.TestCase):
         self.assertEqual(self.compare({("b", "a"): 1, ("b", "x"): 1}), {"strange": [("b", "x")]})
 
     def test_stale_reads(self) -> None:
-        class Behind(accounts.Node):
+        class Behind(accounts.Connection):
             def ask(self, method: str, path: str, body: object = None, once: str = "") -> tuple[int, accounts.Document]:
                 return 404, {"code": "unknown_user"}
 
-        class Silent(accounts.Node):
+        class Silent(accounts.Connection):
             def ask(self, method: str, path: str, body: object = None, once: str = "") -> tuple[int, accounts.Document]:
                 return 503, {"code": "unavailable"}
 

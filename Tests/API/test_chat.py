@@ -1,57 +1,15 @@
 """Discord and Slack messages, sent to local stand-ins that follow the services' documentation."""
 
-import contextlib
-import html
-import http.server
-import json
-import re
 import threading
 import time
 from datetime import UTC, datetime, timedelta
 from functools import partial
 from typing import Any
 
+from fixtures.chat_services import PATHS, Services, shown_by_discord, shown_by_slack
 from fixtures.display import BOARD, GUEST, HARBOUR, HOME, MONA, DisplayTest
+from fixtures.webhooks import ENDPOINTS
 from waiting import eventually
-
-ENDPOINTS = "/admin/v1/projects/default/endpoints"
-PATHS = {"discord": "/api/webhooks/123/t0ken", "slack": "/services/T1/B1/t0ken"}
-
-
-def shown_by_discord(path: str, body: Any) -> str:
-    assert path == "/api/v10/webhooks/123/t0ken?wait=true"
-    assert (body["allowed_mentions"], body["flags"]) == ({"parse": []}, 4)
-    assert 0 < len(body["content"]) <= 2000
-    assert not re.search(r"(?m)[*_~`|<\[]|^\s*([>#-]|\d+\. )", re.sub(r"\\\W|\\_", "x", body["content"])), body
-    return re.sub(r"\\(.)", r"\1", body["content"])
-
-
-def shown_by_slack(_: str, body: Any) -> str:
-    assert (body["mrkdwn"], body["parse"], body["unfurl_links"]) == (False, "none", False)
-    assert 0 < len(body["text"]) <= 4000
-    assert not re.search("[<>]", body["text"]), body
-    return html.unescape(str(body["text"]))
-
-
-class Services(http.server.ThreadingHTTPServer):
-    def __init__(self) -> None:
-        super().__init__(("127.0.0.1", 0), Channel)
-        self.posts: dict[str, list[tuple[str, Any]]] = {service: [] for service in PATHS}
-        self.refusals: dict[str, list[str]] = {service: [] for service in PATHS}
-
-
-class Channel(http.server.BaseHTTPRequestHandler):
-    server: Services
-
-    def do_POST(self) -> None:
-        body = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
-        service = "discord" if self.path.startswith("/api/") else "slack"
-        refusals = self.server.refusals[service]
-        status, _, text = (refusals.pop(0) if refusals else "200 OK").partition("\r\n\r\n")
-        if status == "200 OK":
-            self.server.posts[service].append((self.path, body))
-        with contextlib.suppress(ConnectionError):
-            self.wfile.write(f"HTTP/1.1 {status}\r\nConnection: close\r\nContent-Length: {len(text)}\r\n\r\n{text}".encode())
 
 
 class Chat(DisplayTest):

@@ -14,12 +14,13 @@ from base64 import b64decode
 from pathlib import Path
 
 from client import Client
+from fixtures.event_stream import Publishing
+from fixtures.webhooks import Receiver
 from laureld import PROGRAMS, Document
 from processes import run
 from servers import Cluster, Standalone
 from stage import SUM
 from test_history_storage import WithPostgres
-from test_outlets import Publishing, Receiver
 from test_restores import passed_moment
 from waiting import PATIENCE, eventually
 

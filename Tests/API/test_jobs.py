@@ -11,10 +11,10 @@ from collections.abc import Callable
 from pathlib import Path
 
 from client import Client
+from fixtures.webhooks import Handler, Receiver
 from laureld import PROGRAMS, Document
 from processes import run
 from servers import Cluster
-from test_outlets import Handler, Receiver
 from visitors import Visitor
 from waiting import eventually
 

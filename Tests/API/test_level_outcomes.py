@@ -6,11 +6,12 @@ import sqlite3
 import threading
 from typing import Any
 
-import test_chat
-import test_outlets
 from client import Client
 from configured import ConfiguredTest
+from fixtures.chat_services import PATHS, Services, shown_by_slack
 from fixtures.display import DisplayTest
+from fixtures.event_stream import Publishing
+from fixtures.webhooks import ENDPOINTS, Receiver
 from laureld import Document
 from processes import run
 from waiting import PATIENCE, eventually
@@ -147,16 +148,16 @@ class LevelOutcomes(DisplayTest):
         self.assertEqual(self.leads(990, f"level.leader_changed&user={ann}"), [(ann, eve)] * 990)
 
     def test_only_subscribers_to_levels_get_their_messages(self) -> None:
-        receiver, chat = self.enterContext(test_outlets.Receiver()), self.enterContext(test_chat.Services())
+        receiver, chat = self.enterContext(Receiver()), self.enterContext(Services())
         for server in (receiver, chat):
             threading.Thread(target=server.serve_forever, args=(0.05,), daemon=True).start()
             self.addCleanup(server.shutdown)
         url, types = f"http://127.0.0.1:{receiver.server_port}", ["level.leader_changed", "level.top_entered"]
-        self.do("POST", test_chat.ENDPOINTS, {"url": f"{url}/all"})
-        self.do("POST", test_chat.ENDPOINTS, {"url": f"{url}/levels", "types": types})
-        self.do("POST", test_chat.ENDPOINTS, {
-            "url": f"http://127.0.0.1:{chat.server_port}{test_chat.PATHS['slack']}", "format": "slack", "types": types})
-        self.assertEqual(self.ask("POST", test_chat.ENDPOINTS, {"url": url, "types": ["level.score_changed"]})["status"], 422)
+        self.do("POST", ENDPOINTS, {"url": f"{url}/all"})
+        self.do("POST", ENDPOINTS, {"url": f"{url}/levels", "types": types})
+        self.do("POST", ENDPOINTS, {
+            "url": f"http://127.0.0.1:{chat.server_port}{PATHS['slack']}", "format": "slack", "types": types})
+        self.assertEqual(self.ask("POST", ENDPOINTS, {"url": url, "types": ["level.score_changed"]})["status"], 422)
         self.do("POST", "/v1/leaderboards", TRIAL)
         self.do("PUT", f"{BOARD}/levels/alps", {"title": "Alpine Pass"})
         self.do("PUT", "/v1/players/ann", {"name": "Annie"})
@@ -166,7 +167,7 @@ class LevelOutcomes(DisplayTest):
         self.drive("bob", "alps", 80)
         self.drive("ann", "oval", 9)
         eventually(lambda: len(chat.posts["slack"]) == 4)
-        self.assertEqual([test_chat.shown_by_slack(*post) for post in chat.posts["slack"]], [
+        self.assertEqual([shown_by_slack(*post) for post in chat.posts["slack"]], [
             "Annie took the lead with 10 on trial, oval.", "Annie took the lead with 90 on trial, Alpine Pass.",
             "bob took the lead from Annie with 80 on trial, Alpine Pass.", "Annie set a new record with 9 on trial, oval."])
         *_, entered, led = receiver.wait("/levels", 6)
@@ -188,7 +189,7 @@ class LevelOutcomes(DisplayTest):
                 self.assertTrue(any(b'"score":%d' % score in stream.readline() for _ in range(20)))
 
 
-class Publishing(test_outlets.Publishing):
+class PublishingLevels(Publishing):
     levels = "off"
 
     def settings(self, index: int) -> Document:
@@ -206,7 +207,7 @@ class InACluster(ConfiguredTest):
         def submit(client: Client, user: str, score: int) -> Any:
             return eventually(lambda: client.ask("POST /v1/scores/update", lap(user, "alps", score), once=str(score)).get("levels"))
 
-        cluster = self.enterContext(contextlib.closing(Publishing(self.folder)))
+        cluster = self.enterContext(contextlib.closing(PublishingLevels(self.folder)))
         cluster.open()
         key = cluster.administer("POST /projects/default/keys", {"name": "test", "scopes": ["admin", "write", "read"]})["key"]
         clients = connect()

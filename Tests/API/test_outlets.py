@@ -1,74 +1,21 @@
 """Webhooks and the event stream with backlogs, restarts and an operator's own settings."""
 
 import contextlib
-import http.server
 import json
-import socket
 import ssl
 import subprocess
 import threading
-import uuid
 from typing import Any
 
 from client import Client
 from configured import ConfiguredTest
-from laureld import PROGRAMS, Document
+from fixtures.event_stream import Publishing
+from fixtures.webhooks import ALLOW, ENDPOINTS, Receiver
+from laureld import PROGRAMS
 from processes import run
-from servers import Cluster
 from waiting import PATIENCE, eventually
 
-ALLOW = "webhook-allow=127.0.0.1"
-ENDPOINTS = "/admin/v1/projects/default/endpoints"
 WEEKLY = [{"name": "weekly", "every": "week"}]
-
-
-class Handler(http.server.BaseHTTPRequestHandler):
-    protocol_version = "HTTP/1.1"
-    server: "Receiver"
-
-    def handle(self) -> None:
-        """Tests kill the sender."""
-        with contextlib.suppress(ConnectionError):
-            super().handle()
-
-    def do_POST(self) -> None:
-        message = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
-        self.server.messages.setdefault(self.path, []).append(message)
-        if self.path == "/held":
-            self.server.released.wait(PATIENCE)
-        status = "503 Busy\r\nRetry-After: 3600" if self.path == "/busy" else "200 OK"
-        self.wfile.write(f"HTTP/1.1 {status}\r\nContent-Length: 0\r\n\r\n".encode())
-
-
-class Receiver(http.server.ThreadingHTTPServer):
-    request_queue_size = 64
-
-    def __init__(self) -> None:
-        super().__init__(("127.0.0.1", 0), Handler)
-        self.messages: dict[str, list[Document]] = {}
-        self.released = threading.Event()
-
-    def wait(self, path: str, count: int) -> list[Document]:
-        eventually(lambda: len(self.messages.get(path, [])) >= count)
-        return self.messages[path]
-
-
-class Publishing(Cluster):
-    size = 2
-    stream_bytes = 1 << 20
-
-    def settings(self, index: int) -> Document:
-        return super().settings(index) | {"cluster-events-bytes": self.stream_bytes, "webhook-allow": "127.0.0.1"}
-
-    def stream(self, call: str, request: Document | None = None) -> Any:
-        """Calls JetStream's API for streams."""
-        login = json.dumps({"user": "laurel", "pass": self.environment["LAUREL_CLUSTER_LOG_PASSWORD"]})
-        body, inbox = json.dumps(request or {}), f"_INBOX.{uuid.uuid4().hex}"
-        with socket.create_connection(("127.0.0.1", self.log[0]), PATIENCE) as nats, nats.makefile() as lines:
-            nats.sendall(f"CONNECT {login}\r\nSUB {inbox} 1\r\nPUB $JS.API.STREAM.{call} {inbox} {len(body)}\r\n{body}\r\n".encode())
-            response = json.loads(next(line for line in lines if line.startswith("{")))
-        assert "error" not in response, response
-        return response
 
 
 class Outlets(ConfiguredTest):

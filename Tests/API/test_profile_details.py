@@ -9,8 +9,8 @@ import urllib.request
 from pathlib import Path
 from typing import Any
 
-import test_streams
 from client import Client
+from fixtures.live_streams import documents
 from fixtures.players import PlayerTest, player
 from laureld import PROGRAMS, SMALL_SEGMENTS, Document, Laureld, on_free_ports
 from processes import run
@@ -109,15 +109,15 @@ class ProfileDetails(PlayerTest):
         watchers = [(live, self.node.key, [shy]), (live, player(shy), [shy]), (live, bob, ["_anonymous:1"]),
                     (f"{live}?radius=2", bob, ["_anonymous:1"]), (f"{live}?radius=2&user={shy}", bob, []),
                     (f"/b/race/live?user={shy}", None, ["_anonymous:1"])]
-        streams = [test_streams.documents(self.open(path, key)) for path, key, _ in watchers]
+        streams = [documents(self.open(path, key)) for path, key, _ in watchers]
         self.change(shy, anonymous=True)
         for stream, (path, key, first) in zip(streams, watchers, strict=True):
-            for documents in (stream, test_streams.documents(self.open(path, key))):
-                tops = (page["entries"][:1] for page in documents if "entries" in page)
+            for pages in (stream, documents(self.open(path, key))):
+                tops = (page["entries"][:1] for page in pages if "entries" in page)
                 top = next(top for top in tops if all(entry.get("anonymous") for entry in top))
                 self.assertEqual([entry["user"] for entry in top], first, path)
         for path, key in ((f"/b/race/live?user={shy}", None), (f"/v1/live?subscription=board%3Drace%26user%3D{shy}", bob)):
-            self.assertIsNone(next(each for each in test_streams.documents(self.open(path, key)) if "me" in each)["me"])
+            self.assertIsNone(next(each for each in documents(self.open(path, key)) if "me" in each)["me"])
 
 
 class Demo(unittest.TestCase):

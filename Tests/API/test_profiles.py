@@ -10,10 +10,10 @@ from random import Random
 from typing import Any
 from urllib.parse import quote
 
-import test_outlets
-import test_streams
 from configured import ConfiguredTest
+from fixtures.live_streams import documents
 from fixtures.players import PlayerTest, player
+from fixtures.webhooks import ALLOW, ENDPOINTS, Receiver
 from laureld import PROGRAMS, Document
 from processes import run
 from stage import SUM
@@ -87,7 +87,7 @@ class Profiles(PlayerTest):
     def test_a_stream_pushes_a_rename(self) -> None:
         self.create("live")
         self.submit("live", "liv", 1)
-        stream = test_streams.documents(self.open("/v1/leaderboards/live/live"))
+        stream = documents(self.open("/v1/leaderboards/live/live"))
         self.assertNotIn("name", next(stream)["entries"][0])
         for name in ("Liv", "Livia", None):
             self.rename("liv", name)
@@ -206,17 +206,17 @@ class Profiles(PlayerTest):
 
 class NamedWebhooks(ConfiguredTest):
     def test_messages_carry_names(self) -> None:
-        self.start(test_outlets.ALLOW)
-        receiver = self.enterContext(test_outlets.Receiver())
+        self.start(ALLOW)
+        receiver = self.enterContext(Receiver())
         threading.Thread(target=receiver.serve_forever, daemon=True).start()
         self.addCleanup(receiver.shutdown)
         types = {"leader.changed", "top.entered", "season.closed"}
         endpoint = {"url": f"http://127.0.0.1:{receiver.server_port}/", "types": sorted(types)}
-        created = self.ask("POST", test_outlets.ENDPOINTS, endpoint)
+        created = self.ask("POST", ENDPOINTS, endpoint)
         self.ask("POST", "/v1/leaderboards", {"id": "race", "windows": [{"name": "weekly", "every": "week", "grace": 0}]})
         self.ask("PUT", "/v1/players/ann", {"name": "Mona"})
         self.ask("POST", "/v1/scores/update", {"leaderboard": "race", "user": "ann", "score": 1})
-        self.ask("POST", f"{test_outlets.ENDPOINTS}/{created['id']}/test", {"leaderboard": "race"})
+        self.ask("POST", f"{ENDPOINTS}/{created['id']}/test", {"leaderboard": "race"})
         self.assertNotIn("code", self.ask("POST", "/v1/leaderboards/race/seasons/end?window=weekly"))
         expected = {(kind, False) for kind in types} | {("season.closed", True)}
         eventually(lambda: {(message["type"], "test" in message["data"]) for message in receiver.messages.get("/", [])} == expected)

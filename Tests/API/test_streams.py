@@ -2,22 +2,14 @@
 
 import http.client
 import json
-import time
 import urllib.request
 from collections.abc import Iterator
 from urllib.parse import urlencode
 
+from fixtures.live_streams import documents
 from fixtures.players import SIGNER, PlayerTest, player
 from laureld import Document
 from waiting import PATIENCE, eventually
-
-
-def documents(answer: http.client.HTTPResponse) -> Iterator[Document]:
-    end = time.monotonic() + PATIENCE
-    for line in answer:
-        assert time.monotonic() < end, "the stream goes on"
-        if line.startswith(b"data: "):
-            yield json.loads(line[6:])
 
 
 def subscribed(*queries: str) -> str:

@@ -1,56 +1,22 @@
 """Pending runs reach a verifier on a loopback port, and its responses decide them."""
 
 import base64
-import contextlib
 import hmac
-import http.server
 import json
 import random
 import threading
 
 from fixtures.mail import OWNER, MailTest
 from fixtures.players import SIGNER
+from fixtures.verifiers import ACCEPT, Verifier
 from laureld import PROGRAMS, Document
 from movable_clock import MovableClock
 from player_tokens import token
 from processes import run as execute
 from visitors import Visitor
-from waiting import PATIENCE, eventually
+from waiting import eventually
 
 BOARD, PROJECT = "/v1/leaderboards/race", "/projects/default"
-ACCEPT = 200, '{"verdict":"accept"}'
-
-
-class Verifier(http.server.ThreadingHTTPServer):
-    request_queue_size = 64
-
-    def __init__(self) -> None:
-        super().__init__(("127.0.0.1", 0), Handler)
-        self.requests: list[Document] = []
-        # By player. None never responds.
-        self.responses: dict[str, tuple[int, str] | None] = {}
-        # How many bytes a response announces and never sends.
-        self.shortfall = 0
-        self.called, self.closing = threading.Event(), threading.Event()
-
-    def about(self, user: str) -> list[Document]:
-        return [each for each in self.requests if each["type"] == "run.pending" and each["data"]["user"] == user]
-
-
-class Handler(http.server.BaseHTTPRequestHandler):
-    server: Verifier
-
-    def do_POST(self) -> None:
-        self.server.called.set()
-        with contextlib.suppress(ConnectionError, json.JSONDecodeError):
-            message = json.loads(body := self.rfile.read(int(self.headers["Content-Length"])))
-            response = self.server.responses.get(message["data"].get("user"), ACCEPT)
-            self.server.requests.append(message | {"path": self.path, "headers": self.headers, "body": body})
-            if response:
-                length = len(response[1]) + self.server.shortfall
-                self.wfile.write(f"HTTP/1.0 {response[0]} Done\r\nContent-Length: {length}\r\n\r\n{response[1]}".encode())
-            else:
-                self.server.closing.wait(PATIENCE)
 
 
 class Push(MailTest):

@@ -12,9 +12,9 @@ from unittest import mock
 
 import redis
 from client import Client
+from fixtures.postgres_history import WithPostgres
 from laureld import PROGRAMS, Document
 from ports import free_port
-from test_history_storage import WithPostgres
 from test_replays import ReplayTest, by
 from test_strikes import WEEKS, StrikeTest
 from waiting import PATIENCE, eventually

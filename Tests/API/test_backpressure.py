@@ -10,11 +10,11 @@ from urllib.parse import urlencode
 import redis
 from configured import ConfiguredTest
 from fixtures.players import SIGNER
+from fixtures.postgres_history import WithPostgres
 from laureld import PROGRAMS
 from player_tokens import token
 from processes import run
 from stage import SUM
-from test_history_storage import WithPostgres
 from waiting import PATIENCE, eventually
 
 PROJECT = "/admin/v1/projects/default"

@@ -12,15 +12,13 @@ import unittest
 from collections import Counter
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
-from functools import cached_property
 from pathlib import Path
 from typing import Any
 
 from client import Client
+from fixtures.limited_cluster import LimitedCluster
 from laureld import Document
 from player_tokens import SIGNING_KEYS, token
-from ports import free_ports
-from servers import Cluster
 from waiting import PATIENCE, eventually
 
 NODES = range(3)
@@ -30,27 +28,6 @@ LIVE = "/v1/leaderboards/race/live"
 
 def daily(count: int) -> Document:
     return {"requests": 1, "seconds": 86400 // count, "burst": count}
-
-
-class LimitedCluster(Cluster):
-    @cached_property
-    def admins(self) -> list[int]:
-        return [self.admin, *free_ports(2)]
-
-    @cached_property
-    def redis(self) -> list[int]:
-        return free_ports(3)
-
-    def settings(self, index: int) -> Document:
-        # Without followers, no node has all shards in memory.
-        return super().settings(index) | {
-            "admin": f"127.0.0.1:{self.admins[index]}", "redis": f"127.0.0.1:{self.redis[index]}", "cluster-followers": 0,
-            "cluster-lease-milliseconds": 30000, "http-streams-per-address": 5} | ({"cluster-weight": 0} if index == 2 else {})
-
-    def is_settled(self, index: int) -> bool:
-        with contextlib.closing(Client(self.admins[index], (self.data(index) / "operator.key").read_text().strip())) as client:
-            nodes = client.ask("GET /admin/v1/nodes")["items"]
-        return Counter((node["state"], node["owned"], node["followed"]) for node in nodes) == {("alive", 2, 0): 2, ("alive", 0, 0): 1}
 
 
 class ClusterLimits(unittest.TestCase):

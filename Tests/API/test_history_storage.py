@@ -13,32 +13,14 @@ from pathlib import Path
 
 from client import Client
 from fixtures import score_blocks
+from fixtures.postgres_history import WithPostgres
 from laureld import REPOSITORY, Document
-from ports import free_port
-from servers import Cluster, Standalone
+from servers import Standalone
 from stage import SUM
 from waiting import PATIENCE, eventually
 
 COUNT = 8000
 WINDOWS = [{"name": "weekly", "every": "week"}, {"name": "daily", "every": "day"}]
-
-
-class WithPostgres(Cluster):
-    """A standalone node with its history in Postgres."""
-
-    size = 1
-
-    def open(self) -> None:
-        self.database = free_port()
-        self.url = f"postgres://postgres@127.0.0.1:{self.database}/postgres"
-        self.start_postgres()
-        self.start()
-
-    def settings(self, index: int) -> Document:
-        return Standalone.settings(self, index) | {"history": self.url, "history-days": 1}
-
-    def sql(self, statement: str) -> str:
-        return subprocess.check_output([self.tools / "psql", "-XAtc", statement, self.url], text=True, timeout=PATIENCE).strip()
 
 
 class HistoryStorage(unittest.TestCase):

@@ -6,8 +6,8 @@ import unittest
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
-import test_history_storage
 from client import Client
+from fixtures.postgres_history import WithPostgres
 from laureld import Document
 from servers import Standalone
 from test_strikes import StrikeTest
@@ -44,7 +44,7 @@ class LateAnalytics(StrikeTest):
         eventually(lambda: self.sql("SELECT last_day - first_day < 2 FROM history_players") == [(1,)])
 
 
-class SharedControl(test_history_storage.WithPostgres):
+class SharedControl(WithPostgres):
     def settings(self, index: int) -> Document:
         return Standalone.settings(self, index) | {"control": self.url}
 

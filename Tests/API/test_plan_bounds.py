@@ -10,8 +10,8 @@ import unittest
 from pathlib import Path
 from typing import ClassVar
 
-import test_history_storage
 from client import Client
+from fixtures.postgres_history import WithPostgres
 from laureld import PROGRAMS, Document
 from servers import Standalone
 from stage import SUM
@@ -22,7 +22,7 @@ DAY = 86_400_000
 KEY: Document = {"name": "server", "scopes": ["read", "write", "admin"]}
 
 
-class AllInPostgres(test_history_storage.WithPostgres):
+class AllInPostgres(WithPostgres):
     def settings(self, index: int) -> Document:
         return super().settings(index) | {"control": self.url}
 

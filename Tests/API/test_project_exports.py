@@ -10,8 +10,8 @@ from collections import defaultdict
 from pathlib import Path
 
 import redis
-import test_cluster_limits
 from client import Client
+from fixtures.limited_cluster import LimitedCluster
 from guests import SIGN_IN, id_token
 from laureld import REPOSITORY, Document
 from test_player_data import CUP, LEAVER, MAIL, RACE, DataTest
@@ -189,7 +189,7 @@ class OnOneNode(DataTest):
 
 class InACluster(unittest.TestCase):
     def test_a_gateway_has_all_shards_data_and_the_nodes_share_the_limit(self) -> None:
-        nodes = test_cluster_limits.LimitedCluster(Path(self.enterContext(tempfile.TemporaryDirectory(prefix="laurel-export-"))))
+        nodes = LimitedCluster(Path(self.enterContext(tempfile.TemporaryDirectory(prefix="laurel-export-"))))
         self.addCleanup(nodes.close)
         nodes.open()
         eventually(lambda: all(nodes.is_settled(node) for node in range(3)))

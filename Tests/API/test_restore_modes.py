@@ -10,12 +10,12 @@ import unittest
 from pathlib import Path
 
 from client import Client
+from fixtures.postgres_history import WithPostgres
 from fixtures.webhooks import Receiver
 from laureld import PROGRAMS, Document
 from processes import run
 from servers import Standalone
 from stage import SUM
-from test_history_storage import WithPostgres
 from test_restores import Restorable, RestorableCluster, passed_moment
 from waiting import PATIENCE, eventually
 

@@ -4,9 +4,9 @@ import contextlib
 import threading
 
 from client import Client
+from fixtures.cluster_jobs import ClusterTest, Sending, slowly
 from fixtures.verifiers import Verifier
 from laureld import Document
-from test_jobs import ClusterTest, Sending, slowly
 from waiting import eventually
 
 BOARDS = [f"race-{number}" for number in range(12)]

@@ -3,8 +3,8 @@
 import os
 from pathlib import Path
 
-from test_cluster_billing import BillingTest
-from test_jobs import PROJECTS, JobsTest, Sending
+from fixtures.cluster_billing import BillingTest
+from fixtures.cluster_jobs import PROJECTS, JobsTest, Sending
 
 # Nodes would reject it as an unknown setting.
 EARLIER = os.environ.pop("LAUREL_EARLIER_LAURELD")

@@ -5,11 +5,11 @@ from concurrent.futures import ThreadPoolExecutor
 from functools import cached_property
 
 from fixtures.account_pages import FACTOR, MEMBERS, OTHER, OWNER, PASSWORD, VIEWER, find, shown, totp
+from fixtures.restores import passed_moment
+from fixtures.shipping import Shipping
 from laureld import Document
 from ports import free_ports
 from servers import Cluster
-from test_restores import passed_moment
-from test_shipping import Shipping
 from visitors import Visitor
 from waiting import eventually
 

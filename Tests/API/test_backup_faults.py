@@ -15,8 +15,8 @@ from pathlib import Path
 from unittest import mock
 
 from buckets import Fault, FaultyProxy, S3Server, error
+from fixtures.shipping import Shipping, header, stored_kinds
 from laureld import PROGRAMS
-from test_shipping import Shipping, header, stored_kinds
 from waiting import PATIENCE, eventually
 
 DENIED = error(403, "AccessDenied")

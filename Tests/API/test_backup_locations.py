@@ -7,10 +7,10 @@ from datetime import UTC, datetime
 from unittest import mock
 
 from buckets import FaultyProxy, S3Server
+from fixtures.restores import passed_moment
+from fixtures.shipping import Shipping, header
 from laureld import REPOSITORY, SMALL_SEGMENTS, Document, Laureld, on_free_ports
 from processes import run
-from test_restores import passed_moment
-from test_shipping import Shipping, header
 from waiting import eventually
 
 SECOND = "another node was writing"

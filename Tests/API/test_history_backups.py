@@ -16,12 +16,12 @@ from pathlib import Path
 from client import Client
 from fixtures.event_stream import Publishing
 from fixtures.postgres_history import WithPostgres
+from fixtures.restores import passed_moment
 from fixtures.webhooks import Receiver
 from laureld import PROGRAMS, Document
 from processes import run
 from servers import Cluster, Standalone
 from stage import SUM
-from test_restores import passed_moment
 from waiting import PATIENCE, eventually
 
 ENDPOINTS = "/projects/default/endpoints"

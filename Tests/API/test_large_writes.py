@@ -12,9 +12,9 @@ import uuid
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
+from fixtures.restores import RestorableCluster, RestoreTest
 from ports import free_ports
 from redis import Redis, RedisError, ResponseError
-from test_restores import RestorableCluster, RestoreTest
 from waiting import PATIENCE, eventually
 
 IS_FULL = os.environ.get("LARGE_WRITES") == "full"

@@ -4,9 +4,9 @@ import json
 import subprocess
 from typing import Any
 
+from fixtures.command import laurel
 from laureld import PROGRAMS, Document
 from restartable import DAY, BoardTest
-from test_partial_restores import laurel
 from waiting import PATIENCE, eventually
 
 MEDALS = [{"name": "gold", "rank": 1, "dimension": "track"}, {"name": "silver", "rank": 2, "dimension": "track"}]

@@ -19,23 +19,17 @@ from unittest import mock
 
 import redis
 from configured import ConfiguredTest
+from fixtures.command import laurel
+from fixtures.restores import passed_moment
 from laureld import PROGRAMS, Document
 from restartable import DAY, BoardTest
 from stage import SUM, Stage
-from test_restores import passed_moment
 from waiting import PATIENCE, eventually
 
 DAILY: Document = {
     "now": "2031-03-03T12:00:00Z", "windows": [{"name": "day", "every": "day"}],
     "rewards": [{"name": "gold", "rank": 1}, {"name": "silver", "rank": 2}]}
 COMMIT = 8
-
-
-def laurel(folder: Path, admin: str, *words: str, code: int = 0) -> str:
-    done = subprocess.run(
-        [PROGRAMS / "laurel", *words, "--admin", admin], cwd=folder, capture_output=True, text=True, check=False, timeout=PATIENCE)
-    assert done.returncode == code, (done.returncode, done.stdout + done.stderr)
-    return done.stdout + done.stderr
 
 
 @contextlib.contextmanager

@@ -4,8 +4,8 @@ import random
 import signal
 import socket
 
+from fixtures.restores import RestoreTest
 from redis import Redis
-from test_restores import RestoreTest
 from waiting import PATIENCE
 
 COMMANDS = ["SET {k} {n}", "SET {k} {n} NX EX 9000", "GET {k}", "INCR {k}", "HSET {k} a {n}", "HINCRBY {k} b {n}", "HGETALL {k}"]

@@ -8,11 +8,11 @@ import tempfile
 from pathlib import Path
 
 from client import Client
+from fixtures.shipping import Shipping
 from laureld import Document
 from ports import free_port
 from processes import run
 from servers import Cluster, Standalone
-from test_shipping import Shipping
 from waiting import PATIENCE, eventually
 
 TABLES = ("plans", "tenants", "projects", "api_keys", "audit_log", "revision_counter")

@@ -4,9 +4,9 @@ import contextlib
 import signal
 import socket
 
+from fixtures.restores import RestoreTest
 from ports import free_port
 from redis import AuthenticationError, Redis, ResponseError
-from test_restores import RestoreTest
 from waiting import PATIENCE, eventually
 
 

@@ -11,12 +11,12 @@ from pathlib import Path
 
 from client import Client
 from fixtures.postgres_history import WithPostgres
+from fixtures.restores import Restorable, RestorableCluster, passed_moment
 from fixtures.webhooks import Receiver
 from laureld import PROGRAMS, Document
 from processes import run
 from servers import Standalone
 from stage import SUM
-from test_restores import Restorable, RestorableCluster, passed_moment
 from waiting import PATIENCE, eventually
 
 NOTICE = "This installation is a copy"

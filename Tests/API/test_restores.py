@@ -1,141 +1,25 @@
 """Restores: a consistent cut, the control database at a time, mount points, kills, restore-from and the pepper."""
 
 import contextlib
-import hashlib
 import json
-import os
 import random
 import re
 import shutil
 import signal
 import sqlite3
 import subprocess
-import tempfile
 import time
-import unittest
-from collections.abc import Callable, Iterator
-from datetime import UTC, datetime
+from collections.abc import Callable
 from pathlib import Path
 
-from client import Client
 from fixtures import score_blocks
+from fixtures.restores import BOARDS, RestorableCluster, RestoreTest, passed_moment
 from laureld import PROGRAMS, Document
-from ports import free_port
 from processes import run
 from redis import Redis
-from servers import Cluster, Standalone
-from stage import SUM
-from waiting import PATIENCE, eventually
+from waiting import eventually
 
-BOARDS = ["a", "b", "coins", "gems", "wins"]
 WARNING = "The pepper has changed"
-
-
-def passed_moment() -> str:
-    time.sleep(0.005)
-    moment = datetime.now(UTC).isoformat(timespec="milliseconds")
-    time.sleep(0.005)
-    return moment
-
-
-class Restorable(Standalone):
-    """Only the first generation is told the shard count."""
-
-    more: Document
-
-    def settings(self, index: int) -> Document:
-        return {key: value for key, value in super().settings(index).items() if key != "shards" or not self.generation} | self.more
-
-
-class RestorableCluster(Restorable, Cluster):
-    pass
-
-
-class RestoreTest(unittest.TestCase):
-    kind = Restorable
-
-    def setUp(self) -> None:
-        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="laurel-restores-")))
-        self.server, self.backup = self.kind(self.folder), self.folder / "backup"
-        self.addCleanup(self.server.close)
-        self.server.more = {}
-        self.configure()
-        self.server.open()
-        self.key = (self.server.data(0) / "admin.key").read_text().strip()
-        for board in BOARDS:
-            self.assertEqual(self.ask("POST /v1/leaderboards", {"id": board, **SUM}).get("id"), board)
-
-    def configure(self) -> None:
-        self.redis = free_port()
-        self.server.more["redis"] = f"127.0.0.1:{self.redis}"
-
-    def ask(self, request: str, body: object = None, *, key: str = "", index: int = 0) -> Document:
-        with contextlib.closing(Client(self.server.ports[index], key or self.key)) as client:
-            return client.ask(request, body)
-
-    def add(self) -> None:
-        updates = [{"leaderboard": board, "user": "ann", "score": 1} for board in BOARDS]
-        self.assertNotIn("code", self.ask("POST /v1/scores/atomic", {"updates": updates}))
-
-    def sums(self, index: int = 0) -> set[int]:
-        return {sum(entry["score"] for entry in self.ask(f"GET /v1/leaderboards/{board}/top", index=index)["entries"]) for board in BOARDS}
-
-    def back_up(self) -> None:
-        token = f"@{self.server.data(0)}/operator.key"
-        run(PROGRAMS / "laurel", "backup", self.backup, "--admin", f"127.0.0.1:{self.server.admin}", "--token", token)
-
-    def lose_disk(self, how: signal.Signals = signal.SIGKILL) -> Path:
-        """Returns a new disk's root."""
-        self.server.stop(how)
-        self.server.generation += 1
-        (self.server.data(0) / "lost+found").mkdir(parents=True)
-        return self.server.data(0)
-
-    def restore(self, *words: str) -> str:
-        environment = self.server.environment | {"LAUREL_DATA_DIR": str(self.lose_disk()), "LAUREL_LOG_SEGMENT_BYTES": str(16 << 20)}
-        output = run(PROGRAMS / "laurel", "restore", self.backup, *words, env=environment)
-        self.server.start()
-        return output
-
-    def output(self, index: int = 0) -> str:
-        """Since the last call."""
-        log = self.folder / f"node-{index}.log"
-        text = log.read_text()
-        log.write_text("")
-        return text
-
-    def refusal(self) -> str:
-        command = [PROGRAMS / "laureld", *self.server.arguments(0)]
-        done = subprocess.run(command, env=self.server.environment, capture_output=True, text=True, check=False, timeout=PATIENCE)
-        self.assertEqual(done.returncode, 1, done)
-        return done.stderr
-
-    def pauses(self) -> Iterator[None]:
-        """Starts the first node, and yields whenever it is stopped at a change to a directory."""
-        library = self.folder / "pause.so"
-        run("gcc", "-shared", "-fPIC", "-o", library, Path(__file__).with_name("pause.c"))
-        self.server.launch("node-0", *self.server.arguments(0), LD_PRELOAD=str(library))
-        process, flags = self.server.processes["node-0"], os.WSTOPPED | os.WEXITED | os.WNOWAIT | os.WNOHANG
-        while eventually(lambda: os.waitid(os.P_PID, process.pid, flags)).si_code == os.CLD_STOPPED:
-            yield
-            process.send_signal(signal.SIGCONT)
-        self.fail(self.output())
-
-    def cut_at(self, cut: list[int]) -> None:
-        """As if the shards had been captured at different moments, or their owners' clocks differed."""
-        file, blank = self.backup / "manifest.json", "0" * 64
-        text = json.dumps(json.loads(file.read_text()) | {"cut": cut, "seal": blank}, separators=(",", " : "))
-        file.write_text(text.replace(blank, hashlib.sha256(text.encode()).hexdigest()))
-
-    def ends(self) -> list[int]:
-        self.back_up()
-        ends = {shard["shard"]: shard["logs"][-1]["last"] for shard in json.loads((self.backup / "manifest.json").read_text())["shards"]}
-        return [ends.get(shard, 0) for shard in range(4)]
-
-    def restore_part(self, *words: str) -> subprocess.CompletedProcess[str]:
-        admin = ["--admin", f"127.0.0.1:{self.server.admin}", "--token", f"@{self.server.data(0)}/operator.key"]
-        return subprocess.run([PROGRAMS / "laurel", "restore-part", self.backup, "--project", "default", "--replace", *admin, *words],
-                              capture_output=True, text=True, check=False, timeout=PATIENCE)
 
 
 class Restores(RestoreTest):

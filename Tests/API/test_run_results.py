@@ -3,9 +3,9 @@
 import json
 from typing import Any
 
+from fixtures.command import laurel
 from laureld import Document
 from restartable import DAY, BoardTest
-from test_partial_restores import laurel
 from waiting import eventually
 
 ALPS: Document = {"dimensions": {"track": "alps"}}

@@ -1,36 +1,23 @@
 """The continuous backup: what reaches the archive, and what outages, damage and expiry leave of it."""
 
 import contextlib
-import json
 import os
-import re
 import shutil
 import signal
 import struct
 import subprocess
-import tempfile
 import time
-import unittest
 from collections.abc import Iterator
 from datetime import UTC, datetime
 from functools import partial
 from pathlib import Path
 
-from client import Client
-from laureld import PROGRAMS, REPOSITORY, Document
+from fixtures.restores import BOARDS, passed_moment
+from fixtures.shipping import Shipping, header, stored_kinds
+from laureld import PROGRAMS, Document
 from processes import run
 from servers import Cluster, Standalone
-from test_restores import BOARDS, passed_moment
 from waiting import PATIENCE, eventually
-
-
-def header(file: Path) -> Document:
-    return dict(json.loads(file.read_bytes().split(b"\n")[0].split(b" ", 2)[2]))
-
-
-def stored_kinds(source: str) -> dict[str, int]:
-    text = next(REPOSITORY.glob(f"Sources/**/{source}")).read_text().partition("enum Kind")[2].partition("\n    }")[0]
-    return {name: int(number) for name, number in re.findall(r"case (\w+) = (\d+)", text)}
 
 
 def record_kinds(segment: Path) -> Iterator[int]:
@@ -40,66 +27,6 @@ def record_kinds(segment: Path) -> Iterator[int]:
         length, kind = struct.unpack_from("<8xI5xB", content, offset)
         yield kind
         offset += 8 + length
-
-
-class Shipping(unittest.TestCase):
-    def start(self, kind: type[Standalone] = Standalone, **settings: str) -> None:
-        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="laurel-shipping-")))
-        self.archive = self.folder / "mount/archive"
-        (self.folder / "disk").mkdir()
-        self.mount("disk")
-        self.servers = self.enterContext(contextlib.closing(kind(self.folder)))
-        self.servers.environment |= {f"LAUREL_{key.upper()}": value for key, value in {"backup": str(self.archive), **settings}.items()}
-        self.servers.open()
-        self.key = (self.servers.data(0) / "admin.key").read_text().strip()
-        self.expected: dict[str, int] = {}
-        eventually(lambda: "id" in self.ask("POST /v1/leaderboards", {"id": "game"}))
-
-    def mount(self, name: str) -> None:
-        """The name of a file makes the archive unreachable."""
-        (self.folder / "link").symlink_to(name)
-        (self.folder / "link").replace(self.folder / "mount")
-
-    def ask(self, request: str, body: object = None, node: int = 0) -> Document:
-        with contextlib.closing(Client(self.servers.ports[node], self.key)) as client:
-            return client.ask(request, body)
-
-    def score(self, user: str, node: int = 0) -> None:
-        self.expected[user] = len(self.expected)
-        update = {"leaderboard": "game", "user": user, "score": self.expected[user]}
-        eventually(lambda: "rank" in self.ask("POST /v1/scores/update", update, node))
-
-    def files(self, pattern: str) -> list[Path]:
-        files = (Path(folder, name) for folder, _, names in os.walk(self.archive) for name in names if name[0] != ".")
-        return sorted(file for file in files if file.match(pattern))
-
-    def holds(self, text: str, pattern: str = "log/*/*") -> bool:
-        for file in self.files(pattern):
-            with contextlib.suppress(FileNotFoundError):
-                if text.encode() in file.read_bytes():
-                    return True
-        return False
-
-    def ship(self, user: str, node: int = 0) -> None:
-        self.score(user, node)
-        eventually(lambda: self.holds(user))
-
-    def logged(self, text: str) -> None:
-        eventually(lambda: text in (self.folder / "node-0.log").read_text())
-
-    def laurel(self, *words: str | Path, code: int = 0) -> str:
-        done = subprocess.run(
-            [PROGRAMS / "laurel", *words], capture_output=True, text=True, check=False, timeout=PATIENCE, env=self.servers.environment)
-        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
-        return done.stdout + done.stderr
-
-    def restore(self, *words: str) -> None:
-        """Replaces the stopped node with a restored one, and compares its scores."""
-        self.servers.generation += 1
-        self.laurel("restore", self.archive, "--to-directory", self.servers.data(0), *self.servers.prepare_restore(), *words)
-        self.servers.start()
-        top = self.ask("GET /v1/leaderboards/game/top")
-        self.assertEqual({entry["user"]: entry["score"] for entry in top["entries"]}, self.expected)
 
 
 class OneNode(Shipping):

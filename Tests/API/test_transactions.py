@@ -11,11 +11,11 @@ import threading
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 
+from fixtures.restores import BOARDS, RestoreTest, passed_moment
+from fixtures.shipping import Shipping, header
 from ports import free_port
 from redis import ConnectionError as Disconnected
 from redis import Redis
-from test_restores import BOARDS, RestoreTest, passed_moment
-from test_shipping import Shipping, header
 from waiting import PATIENCE, eventually
 
 COUNTERS = [f"count{number}" for number in range(8)]

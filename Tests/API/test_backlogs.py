@@ -13,10 +13,10 @@ from unittest import mock
 import redis
 from client import Client
 from fixtures.postgres_history import WithPostgres
+from fixtures.replays import ReplayTest, by
+from fixtures.strikes import WEEKS, StrikeTest
 from laureld import PROGRAMS, Document
 from ports import free_port
-from test_replays import ReplayTest, by
-from test_strikes import WEEKS, StrikeTest
 from waiting import PATIENCE, eventually
 
 

@@ -1,39 +1,13 @@
 """SELECT: the 16 Redis databases of a project."""
 
 import contextlib
-import random
-import re
 
 from client import Client
-from fixtures.redis_sessions import Session, SessionTest
+from fixtures.redis_databases import compare_databases, keyspace
+from fixtures.redis_sessions import SessionTest
 from laureld import PROGRAMS
 from processes import run
 from waiting import eventually
-
-# @ is a random key, and # a random database.
-COMMANDS = """SELECT #|SELECT #|SELECT #|ZADD @ # m#|ZADD @ # m#|ZINCRBY @ 1 m#|SET @ #|INCR @|HSET @ f #|SADD @ #|MSET @ 1 @ 2|GET @|
-MGET @ @|ZRANGE @ 0 -1 WITHSCORES|ZSCORE @ m#|HGETALL @|SCARD @|TYPE @|EXISTS @ @|DEL @ @|RENAME @ @|COPY @ @ DB #|COPY @ @ REPLACE|
-ZMPOP 2 @ @ MIN|ZUNIONSTORE @ 2 @ @|SMOVE @ @ #|PEXPIREAT @ 4102444800000|PEXPIRETIME @|DBSIZE|SELECT 16|SELECT x"""
-
-
-def keyspace(session: Session) -> dict[int, int]:
-    return {int(number): int(count) for number, count in re.findall(r"db(\d+):keys=([1-9]\d*)", session("INFO keyspace"))}
-
-
-def compare_databases(test: SessionTest, seed: int, rounds: int) -> None:
-    chance, ours, theirs = random.Random(seed), test.connect(node=seed), test.connect_to_redis()
-    choices = {"@": ["a", "b", "c", "{t}a", "{t}b", "é", "''", "k" * 512], "#": ["0", "1", "15"]}
-    theirs("FLUSHALL")
-    for index in range(1, rounds + 1):
-        lines = ";".join(chance.choices(COMMANDS.split("|"), k=8))
-        lines = chance.choice(["{}", "{}", "MULTI;{};EXEC", "MULTI;SELECT #;DISCARD;{}"]).format(lines)
-        lines += ";FLUSHALL" if index == rounds else ";FLUSHDB" if index % 7 == 0 else ""
-        lines = re.sub("[@#]", lambda found: chance.choice(choices[found[0]]), lines)
-        test.assertEqual(ours.run(lines), theirs.run(lines), (seed, lines))
-        keys = sorted(theirs("KEYS *"))
-        test.assertEqual((sorted(ours("KEYS *")), ours.scan("COUNT 2"), keyspace(ours)), (keys, keys, keyspace(theirs)), (seed, lines))
-        test.assertEqual(ours.scan("MATCH ? TYPE zset"), theirs.scan("MATCH ? TYPE zset"))
-        test.assertIn(ours("RANDOMKEY"), keys or [None])
 
 
 class Databases(SessionTest):

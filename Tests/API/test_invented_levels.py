@@ -1,8 +1,8 @@
 """Levels that a player makes up."""
 
 from fixtures.display import BOARD, HARBOUR, DisplayTest
+from fixtures.levels import TRACK, LevelTest
 from player_tokens import SIGNING_KEYS, token
-from test_level_management import TRACK, LevelTest
 from waiting import eventually
 
 

@@ -8,9 +8,9 @@ from pathlib import Path
 
 from client import Client
 from fixtures.postgres_history import WithPostgres
+from fixtures.strikes import StrikeTest
 from laureld import Document
 from servers import Standalone
-from test_strikes import StrikeTest
 from waiting import eventually
 
 

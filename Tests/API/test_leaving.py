@@ -6,10 +6,10 @@ import subprocess
 from fixtures.account_pages import PASSWORD, AccountPagesTest
 from fixtures.mailboxes import MailServer
 from fixtures.payments import StripeTest
+from fixtures.player_data import DataTest
 from html_forms import Page
 from laureld import PROGRAMS
 from movable_clock import DAY, MovableClock
-from test_player_data import DataTest
 from waiting import PATIENCE, eventually
 
 OWNER, STUDIO, GAME = "owner@zebra.example", "Zebra  Studio", "Zebra Kart"

@@ -7,43 +7,13 @@ import random
 import subprocess
 from typing import Any
 
+from fixtures.levels import TRACK, LevelTest
 from laureld import PROGRAMS, Document
 from player_tokens import SIGNING_KEYS, token
-from restartable import DAY, BoardTest
+from restartable import DAY
 from waiting import PATIENCE, eventually
 
-TRACK: Document = {"name": "track", "of": "run"}
 ALPS: Document = {"dimension": "track:alps"}
-
-
-class LevelTest(BoardTest):
-    def start(self, board: str, **definition: object) -> None:
-        self.board = board
-        self.create(board, **{"now": "2031-03-03T12:00:00Z", "columns": [{"type": "integer", "order": "asc"}], "dimensions": [TRACK],
-                              "windows": [{"name": "day", "every": "day"}]} | definition)
-
-    def lap(self, user: str, track: str, score: int, **more: object) -> object:
-        return self.submit(self.board, user, score, dimensions={"track": track}, **more).get("code")
-
-    def laps(self, *laps: tuple[str, str, int]) -> None:
-        updates = [{"leaderboard": self.board, "user": user, "score": score, "dimensions": {"track": track}} for user, track, score in laps]
-        for first in range(0, len(updates), 500):
-            results = self.node.ask("POST", "/v1/scores/update", {"updates": updates[first:first + 500]})["results"]
-            self.assertEqual({each.get("code") for each in results}, {None})
-
-    def levels(self, **query: Any) -> dict[str, Document]:
-        pages = [self.do("GET /levels", **query)]
-        while pages[-1]["next"]:
-            pages.append(self.do("GET /levels", cursor=pages[-1]["next"], **query))
-        values = [level["value"] for page in pages for level in page["levels"]]
-        self.assertEqual((values, len(values)), (sorted(set(values)), pages[0]["total"]))
-        return {level["value"]: level for page in pages for level in page["levels"]}
-
-    def top(self, **query: Any) -> dict[str, float]:
-        return self.scores(self.board, **query)
-
-    def code(self, request: str, body: object = None, **query: Any) -> object:
-        return self.node.on(self.board, request, body, **query).get("code")
 
 
 class LevelManagement(LevelTest):

@@ -4,8 +4,8 @@ import random
 import time
 from typing import Any
 
+from fixtures.replays import DAY, DAYS, FIRST, ReplayTest, by
 from laureld import Document
-from test_replays import DAY, DAYS, FIRST, ReplayTest, by
 from waiting import eventually
 
 TRACK: Document = {"name": "track", "of": "run"}

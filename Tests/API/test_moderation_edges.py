@@ -6,11 +6,11 @@ import sqlite3
 from typing import Any
 
 from connections import HTTPClient
+from fixtures.strikes import W10, WEEKS, StrikeTest
 from html_forms import Form
 from http_messages import Request
 from laureld import Document
 from stage import SUM
-from test_strikes import W10, WEEKS, StrikeTest
 from waiting import PATIENCE, eventually
 
 GOLD: Document = {**WEEKS, "rewards": [{"name": "gold", "rank": 1}]}

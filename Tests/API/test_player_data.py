@@ -1,92 +1,13 @@
 """Exporting and erasing a player, and purging deleted projects and tenants."""
 
-import contextlib
 import json
-import os
 import re
 import shutil
-import sqlite3
 from pathlib import Path
-from typing import Any
 
 import redis
-from configured import ConfiguredTest
-from fixtures import score_blocks
-from laureld import PROGRAMS
-from processes import run
+from fixtures.player_data import CLOSED, CUP, LEAVER, MAIL, RACE, DataTest
 from waiting import PATIENCE, eventually
-
-LEAVER, MAIL = "leaver-4711", "leaver@example.com"
-RACE, CUP = "/v1/leaderboards/race", "/v1/leaderboards/cup"
-WEEKLY = [{"name": "weekly", "every": "week"}]
-CLOSED = "window=weekly&season=2090-W10"
-
-
-class DataTest(ConfiguredTest):
-    maxDiff = None
-
-    def request(self, method: str, path: str, body: object = None,
-                headers: dict[str, str] | None = None) -> tuple[int, bytes]:
-        is_admin = path.startswith("/admin/")
-        key = (self.folder / "laurel-data/operator.key").read_text().strip() if is_admin else self.key
-        with contextlib.closing(self.connect("admin" if is_admin else "http")) as client:
-            client.request(method, path, json.dumps(body) if body else None,
-                           {"Authorization": f"Bearer {key}", "Content-Type": "application/json", **(headers or {})})
-            response = client.getresponse()
-            return response.status, response.read()
-
-    def ask(self, method: str, path: str, body: object = None, headers: dict[str, str] | None = None) -> Any:
-        status, content = self.request(method, path, body, headers=headers)
-        self.assertLess(status, 300, content)
-        return json.loads(content or "null")
-
-    def enter(self, project: str, tenant: str = "default") -> None:
-        self.ask("POST", f"/admin/v1/tenants/{tenant}/projects", {"id": project, "name": "Game", "environment": "test"})
-        self.key = self.ask("POST", f"/admin/v1/projects/{project}/keys", {"name": "all", "scopes": ["read", "write", "admin"]})["key"]
-        eventually(lambda: self.request("GET", "/v1/leaderboards")[0] == 200)
-
-    def stop(self) -> None:
-        self.node.stop()
-
-    def restart(self, *settings: str) -> None:
-        """Afterwards, leaderboards and closed seasons are only on disk."""
-        key = self.key
-        self.stop()
-        self.start(*settings)
-        self.key = key
-
-    def laurel(self, *words: str) -> str:
-        variables = {"LAUREL_KEY": self.key, **{f"LAUREL_{name.upper()}": f"127.0.0.1:{self.ports[name]}" for name in ("http", "admin")}}
-        return run(PROGRAMS / "laurel", *words, cwd=self.folder, env=os.environ | variables | {"LAUREL_SHARDS": "2"})
-
-    def database(self, name: str) -> contextlib.closing[sqlite3.Connection]:
-        return contextlib.closing(sqlite3.connect(self.folder / f"laurel-data/{name}.sqlite", timeout=60, isolation_level=None))
-
-    def dump(self, name: str) -> str:
-        with self.database(name) as database:
-            text = "\n".join(database.iterdump())
-            return text + repr(score_blocks.rows(database)) if "history_blocks_1" in text else text
-
-    def audit(self, action: str, field: str = "target") -> list[str]:
-        return [item[field] for item in self.ask("GET", "/admin/v1/audit?limit=1000")["items"][::-1] if item["action"] == action]
-
-    def checkpoints(self) -> bytes:
-        return b"".join(self.request("GET", f"/admin/v1/backup/shards/{shard}")[1] for shard in range(2))
-
-    def submit(self, board: str, user: str, score: int, **more: object) -> None:
-        self.ask("POST", "/v1/scores/update", {"leaderboard": board, "user": user, "score": score, **more})
-
-    def play(self) -> None:
-        """The leaver wins a season of a leaderboard with parts, and one of a tournament with a prize."""
-        self.ask("POST", "/v1/leaderboards", {"id": "race", "windows": WEEKLY, "dimensions": ["clan", {"name": "car", "of": "run"}]})
-        self.ask("POST", "/v1/leaderboards", {
-            "id": "cup", "windows": WEEKLY, "tournament": {"attempts": 3}, "rewards": [{"name": "gold", "rank": 1}]})
-        for board, more in (("race", {"dimensions": {"clan": "bees", "car": "red"}}), ("cup", {})):
-            self.ask("POST", f"/v1/leaderboards/{board}/clock?to=2090-03-08T12:00:00Z")
-            self.submit(board, LEAVER, 50, metadata={"mail": MAIL}, **more)
-            self.submit(board, "bob", 40, metadata={"mail": "bob@example.com"}, **more)
-            self.ask("POST", f"/v1/leaderboards/{board}/clock?seconds=604800")
-        self.ask("POST", f"{CUP}/rewards/{LEAVER}/claim?{CLOSED}")
 
 
 class Erasure(DataTest):

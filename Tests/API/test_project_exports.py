@@ -12,9 +12,9 @@ from pathlib import Path
 import redis
 from client import Client
 from fixtures.limited_cluster import LimitedCluster
+from fixtures.player_data import CUP, LEAVER, MAIL, RACE, DataTest
 from guests import SIGN_IN, id_token
 from laureld import REPOSITORY, Document
-from test_player_data import CUP, LEAVER, MAIL, RACE, DataTest
 from waiting import PATIENCE, eventually
 
 EXPORT = "/admin/v1/projects/game/export"

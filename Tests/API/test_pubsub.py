@@ -4,9 +4,9 @@ import contextlib
 import signal
 
 import redis
+from fixtures.redis_databases import compare_databases
 from fixtures.redis_sessions import SessionTest
 from servers import Cluster
-from test_databases import compare_databases
 from waiting import PATIENCE, eventually
 
 # The number of a connection, and its pipeline.

@@ -1,72 +1,12 @@
 """A replay changes only what it was asked to change."""
 
 import random
-from typing import Any
 
+from fixtures.replays import DAY, DAYS, FIRST, ReplayTest, by
 from laureld import Document
-from restartable import NodeTest
 from waiting import eventually
 
-DAY = [{"name": "day", "every": "day"}]
-DAYS: Document = {"now": "2031-03-03T12:00:00Z", "windows": DAY}
 GOLD: Document = {**DAYS, "rewards": [{"name": "gold", "rank": 1}]}
-FIRST: dict[str, Any] = {"window": "day", "season": "2031-03-03"}
-
-
-def by(operator: str, **more: object) -> Document:
-    return {"columns": [{"name": "score", "operator": operator, **more}]}
-
-
-class ReplayTest(NodeTest):
-    history = "all"
-
-    @classmethod
-    def setUpClass(cls) -> None:
-        super().setUpClass()
-        cls.keep(cls.history)
-
-    @classmethod
-    def keep(cls, history: str) -> None:
-        cls.node.administer("PATCH", "/projects/play/settings", {"history": history})
-        # Once the node knows a newer key, it knows the setting.
-        cls.node.make_key("play", "read")
-
-    def path(self, board: str) -> str:
-        return f"/replays/{self.node.on(board, 'GET /replays')['replays'][0]['id']}"
-
-    def wait(self, board: str, state: str) -> Document:
-        path = self.path(board)
-        found: Document = eventually(lambda: (replay := self.node.on(board, f"GET {path}"))["state"] in (state, "failed") and replay)
-        self.assertEqual(found["state"], state, found)
-        return found
-
-    def preview(self, board: str, **changes: object) -> Document:
-        self.assertIn("id", self.node.on(board, "POST /replays", changes))
-        return self.wait(board, "ready")
-
-    def switch(self, board: str, verb: str) -> Document:
-        self.assertIn("id", self.node.on(board, f"POST {self.path(board)}/{verb}"))
-        return self.wait(board, "adopted" if verb == "adopt" else "ready")
-
-    def replay(self, board: str, **changes: object) -> Document:
-        self.assertIn("id", self.node.on(board, "POST /replays", changes))
-        return self.switch(board, "adopt")
-
-    def play(self, board: str, **players: list[float]) -> None:
-        for user, scores in players.items():
-            for score in scores:
-                self.assertNotIn("code", self.submit(board, user, score))
-
-    def next_day(self, board: str) -> None:
-        self.node.on(board, "POST /clock", seconds=86400)
-
-    def winners(self, board: str) -> list[str]:
-        return [winner["user"] for winner in self.node.on(board, "GET /rewards", **FIRST)["winners"]]
-
-    def rankings(self, board: str, **query: Any) -> list[object]:
-        seasons = [{"window": one["window"], "season": one["season"]} for one in self.node.on(board, "GET /seasons")["seasons"]]
-        pages = [(one, self.node.on(board, "GET /top", limit=1000, metadata="true", **one, **query)["entries"]) for one in [{}, *seasons]]
-        return [page for page in pages if page[1]]
 
 
 class WithoutHistory(ReplayTest):

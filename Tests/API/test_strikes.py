@@ -1,73 +1,17 @@
 """A struck score leaves every ranking as if it had never been sent."""
 
-import contextlib
 import random
-import sqlite3
 import threading
-import time
 from concurrent.futures import ThreadPoolExecutor
-from typing import Any
 
-from fixtures import score_blocks
+from fixtures.strikes import W10, WEEKS, StrikeTest
 from html_forms import Form
 from laureld import PROGRAMS, Document
 from player_tokens import token
 from processes import run
-from restartable import NodeTest
 from stage import SUM, Stage
 from sweep.listeners import Listeners
-from waiting import PATIENCE, eventually
-
-WEEKS: Document = {"now": "2031-03-05T12:00:00Z", "windows": [{"name": "week", "every": "week"}]}
-W10: Document = {"window": "week", "season": "2031-W10"}
-
-
-class StrikeTest(NodeTest):
-    def submit(self, board: str, user: str, score: float, **more: object) -> Document:
-        """Each in a millisecond of its own, so that an entry's time identifies its score."""
-        time.sleep(0.002)
-        return super().submit(board, user, score, **more)
-
-    def ids(self, board: str, count: int) -> list[str]:
-        """Of Eve's scores, the oldest first."""
-        eventually(lambda: len(self.node.on(board, "GET /scores/eve")["scores"]) == count)
-        return [score["id"] for score in self.node.on(board, "GET /scores/eve")["scores"]][::-1]
-
-    def play(self, board: str, *scores: int, **definition: Any) -> list[str]:
-        self.create(board, **definition)
-        for score in scores:
-            self.submit(board, "eve", score)
-        return self.ids(board, len(scores))
-
-    def strike(self, board: str, score: str, method: str = "PUT", **query: Any) -> list[str]:
-        """Returns the warnings."""
-        result = self.node.on(board, f"{method} /strikes/{score}", **query)
-        self.assertTrue(result.get("changed"), result)
-        self.assertEqual(result["exact"], not result["warnings"])
-        return [warning["code"] for warning in result["warnings"]]
-
-    def end_week(self, board: str) -> None:
-        self.node.on(board, "POST /clock", to="2031-03-12T12:00:00Z")
-        eventually(lambda: all(each["final"] for each in self.node.on(board, "GET /seasons")["seasons"] if each["season"] == "2031-W10"))
-
-    def sql(self, statement: str, *values: str) -> list[Any]:
-        with contextlib.closing(sqlite3.connect(self.node.folder / "laurel-data/history.sqlite", timeout=PATIENCE)) as history, history:
-            if "history_events_1" in statement:
-                score_blocks.unpack(history)
-            return history.execute(statement, values).fetchall()
-
-    def expire(self, *ids: str) -> None:
-        for each in ids:
-            self.sql("DELETE FROM history_events_1 WHERE id = ?", each)
-
-    def damage(self, event: str) -> None:
-        self.sql("UPDATE history_events_1 SET details = substr(details, 1, 12) WHERE id = ?", event)
-
-    def replay(self, board: str, **changes: object) -> str:
-        path = f"/replays/{self.node.on(board, 'POST /replays', changes)['id']}"
-        self.node.on(board, f"POST {path}/adopt")
-        eventually(lambda: self.node.on(board, f"GET {path}")["state"] == "adopted")
-        return path
+from waiting import eventually
 
 
 class WholeHistory(StrikeTest):

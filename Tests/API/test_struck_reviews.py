@@ -5,10 +5,10 @@ import os
 import subprocess
 
 from connections import HTTPClient
+from fixtures.strikes import W10, WEEKS, StrikeTest
 from html_forms import Form, Page, link
 from laureld import PROGRAMS, Document
 from stage import SUM
-from test_strikes import W10, WEEKS, StrikeTest
 from waiting import PATIENCE
 
 

@@ -5,16 +5,12 @@ import http.client
 import json
 from concurrent.futures import ThreadPoolExecutor
 
-import test_guests
-from fixtures.players import PlayerTest
+from fixtures.guest_sessions import UPDATE, WEEKLY, GuestTest, post
 from guests import SIGN_IN, id_token
-from test_guests import UPDATE, WEEKLY, post
 from waiting import PATIENCE, eventually
 
 
-class Fences(PlayerTest):
-    sign_in, log_in, own, play, link = (getattr(test_guests.Guests, name) for name in ("sign_in", "log_in", "own", "play", "link"))
-
+class Fences(GuestTest):
     def setUp(self):
         self.configure(**SIGN_IN, names={"from_metadata": True})
         self.key = self.node.make_key("play", "publishable")

@@ -1,7 +1,5 @@
 """Guests sign in, link, move and erase themselves, and gain nothing by a modified client."""
 
-import contextlib
-import http.client
 import json
 import os
 import re
@@ -9,24 +7,15 @@ from concurrent.futures import ThreadPoolExecutor
 from datetime import UTC, datetime
 from unittest import mock
 
+from fixtures.guest_sessions import SUM, UPDATE, WEEKLY, GuestTest, post
 from fixtures.players import PlayerTest, player
 from guests import SIGN_IN, id_token
 from laureld import PROGRAMS, Document
 from processes import run
-from waiting import PATIENCE, eventually
-
-UPDATE = "/v1/scores/update"
-SUM = [{"type": "integer", "operator": "sum"}]
-WEEKLY: Document = {"now": "2031-03-05T12:00:00Z", "windows": [{"name": "week", "every": "week"}]}
+from waiting import eventually
 
 
-def post(port: int, path: str, key: str, body: Document, headers: dict[str, str]) -> Document:
-    with contextlib.closing(http.client.HTTPConnection("127.0.0.1", port, timeout=PATIENCE)) as node:
-        node.request("POST", path, json.dumps(body), {"X-Api-Key": key, "Content-Type": "application/json", **headers})
-        return dict(json.load(node.getresponse()))
-
-
-class Guests(PlayerTest):
+class Guests(GuestTest):
     @classmethod
     def setUpClass(cls) -> None:
         cls.enterClassContext(mock.patch.dict(os.environ, LAUREL_TRUSTED_PROXIES="127.0.0.1"))
@@ -36,22 +25,6 @@ class Guests(PlayerTest):
         super().setUp()
         self.configure(**SIGN_IN)
         self.key = self.node.make_key("play", "publishable")
-
-    def sign_in(self, **proof: object) -> Document:
-        return self.node.ask("POST", "/v1/sessions", proof, key=self.key)
-
-    def log_in(self, subject: str) -> Document:
-        return self.sign_in(id_token=id_token(subject, "play"))
-
-    def own(self, session: Document, request: str, body: object = None) -> Document:
-        method, path = request.split()
-        return self.node.ask(method, "/v1" + path.format(session["user"]), body, key=session["token"])
-
-    def play(self, session: Document, board: str, score: int = 1) -> Document:
-        return self.own(session, "POST /scores/update", {"leaderboard": board, "user": session["user"], "score": score})
-
-    def link(self, session: Document, subject: str) -> Document:
-        return self.own(session, "POST /players/{}/links", {"id_token": id_token(subject, "play")})
 
     def test_no_changed_or_misplaced_credential_is_accepted(self) -> None:
         guest = self.sign_in()

@@ -10,13 +10,11 @@ from concurrent.futures import ThreadPoolExecutor
 from unittest import mock
 
 import restartable
-import test_guests
 from described.description import OPERATIONS, resolved
-from fixtures.players import PlayerTest
+from fixtures.guest_sessions import SUM, UPDATE, WEEKLY, GuestTest
 from guests import SIGN_IN, id_token
 from laureld import PROGRAMS
 from processes import run
-from test_guests import SUM, UPDATE, WEEKLY
 from waiting import PATIENCE, eventually
 
 BOARD = "/v1/leaderboards/{id}"
@@ -59,9 +57,7 @@ def mentions_user(node):
 NAMING = {f"{each.method} {each.path}" for each in OPERATIONS.values() if mentions_user([each.parameters, each.bodies])}
 
 
-class LinkedAccounts(PlayerTest):
-    sign_in, log_in, own, play, link = (getattr(test_guests.Guests, name) for name in ("sign_in", "log_in", "own", "play", "link"))
-
+class LinkedAccounts(GuestTest):
     @classmethod
     def setUpClass(cls):
         ports = restartable.on_free_ports

@@ -11,7 +11,7 @@ from pathlib import Path
 from unittest import mock
 
 import languages
-import test_rules
+import rules
 from languages import WORK, Driver, package
 from laureld import PROGRAMS, REPOSITORY
 from processes import Child, run
@@ -35,7 +35,7 @@ def setUpModule() -> None:
     unittest.enterModuleContext(mock.patch.object(Driver, "line", lambda driver, containing="{": Child.line(driver, containing)))
 
 
-class Rules(test_rules.CSharp):
+class Rules(rules.NativeRules):
     """Every test of the C# client, with Godot as the driver."""
 
     client = "godot"

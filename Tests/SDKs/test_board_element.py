@@ -6,10 +6,10 @@ import re
 import threading
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 
+from cups import CUP
 from pages import flaws, launch
 from playwright.sync_api import Browser, Page, sync_playwright
-from test_examples import Reader
-from test_javascript_social import CUP
+from readers import Reader
 from waiting import PATIENCE, eventually
 
 ROWS = r"rows => rows.map(row => row.innerText.replace(/\s+/g, ' ').trim())"

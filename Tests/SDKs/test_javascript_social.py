@@ -1,11 +1,10 @@
 """Levels, friends, circles and the inbox in the JavaScript client. The programs are TypeScript, so they also check its types."""
 
+from cups import CUP
 from languages import program, project
 from processes import run
 from stage import Stage
 
-CUP = {"columns": [{"type": "integer", "order": "asc", "format": "duration_ms"}], "dimensions": [{"name": "track", "of": "run"}],
-       "standings": {"by": "sum"}}
 START = """
 import { Laurel, type LiveQuery, type Overtaking, type Page, type Store } from 'laurel-client/social'
 

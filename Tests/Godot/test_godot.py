@@ -10,12 +10,13 @@ from functools import partial
 from pathlib import Path
 from unittest import mock
 
-import languages
 import rules
-from languages import WORK, Driver, package
+import sdk_driver
+from languages import WORK, package
 from laureld import PROGRAMS, REPOSITORY
 from processes import Child, run
 from proxy import Proxy
+from sdk_driver import Driver
 from stage import SUM, Stage
 from waiting import eventually
 
@@ -30,7 +31,7 @@ def setUpModule() -> None:
     shutil.copytree(Path(__file__).with_name("game"), GAME, dirs_exist_ok=True)
     # The editor registers the class names, and the project's own plugin enables Laurel's.
     run(*GODOT, "--import")
-    unittest.enterModuleContext(mock.patch.object(languages, "driver_command", lambda _: [*GODOT, "--", "driver.gd"]))
+    unittest.enterModuleContext(mock.patch.object(sdk_driver, "driver_command", lambda _: [*GODOT, "--", "driver.gd"]))
     # Godot's TLS library prints its errors between the driver's JSON lines.
     unittest.enterModuleContext(mock.patch.object(Driver, "line", lambda driver, containing="{": Child.line(driver, containing)))
 

@@ -2,9 +2,9 @@
 
 import base64
 
-from languages import Driver
 from player_tokens import SECRET
 from results import Results
+from sdk_driver import Driver
 
 
 class ConcurrentSignIn(Results):

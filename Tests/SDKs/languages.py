@@ -1,21 +1,21 @@
-"""The SDKs as users have them: installed from their packages, outside the repository."""
+"""The SDKs as users have them: installed from their packages, outside the repository.
+
+Packing and publishing need no node, so this module works without Tests/Harness.
+"""
 
 import atexit
-import json
 import re
 import shutil
+import subprocess
 import sys
 import tempfile
 import textwrap
 from functools import cache
 from pathlib import Path
-from typing import Any, Self
-
-from laureld import REPOSITORY, Document
-from processes import Child, run
-from waiting import PATIENCE
+from typing import Any
 
 Command = list[str | Path]
+REPOSITORY = Path(__file__).resolve().parents[2]
 DRIVERS = Path(__file__).resolve().parent / "drivers"
 SHUTDOWN = DRIVERS / "Shutdown.cs"
 SDKS = ["javascript", "python", "csharp", "swift"]
@@ -46,9 +46,12 @@ EXAMPLE_LOOPS = {
     "swift": ('while let example = readLine() {\nvar chosen: (@MainActor () async throws -> Void)?\n%stry await chosen!()\nprint("%s")\n}',
               'if example == "%d" {\n@MainActor func run() async throws {\n%s\n}\nchosen = run\n}\n'),
 }
-DRIVER_OPTIONS = {"delay": 2, "poll": 100, "timeout": PATIENCE * 1000, "deadline": PATIENCE * 1000, "automatic": False}
-# Their runtimes take longer to start than most cases take to run, so their drivers support `renew`.
-RENEWABLE = {"javascript", "python", "python_async", "csharp", "unity"}
+
+
+def run(*command: str | Path, **options: Any) -> str:
+    done = subprocess.run(command, capture_output=True, text=True, timeout=900, check=False, **options)
+    assert done.returncode == 0, f"{command} ended with {done.returncode}:\n{done.stdout[-3000:]}{done.stderr[-3000:]}"
+    return str(done.stdout)
 
 
 def package(pattern: str) -> Path:
@@ -139,38 +142,3 @@ def examples(language: str, start: str, cases: list[str], folder: Path | None = 
             "static class Program { static void Main() { Run().Wait(); Shutdown.WaitForIdlePool(); }"
             f"static async System.Threading.Tasks.Task Run() {{ {body} }} }}")
     return program(language, source, folder)
-
-
-@cache
-def driver_command(client: str) -> Command:
-    language = client.removesuffix("_async")
-    name = {"javascript": "driver.mjs", "python": "driver.py", "swift": "Driver.swift"}.get(language, "Driver.cs")
-    return [*program(language, (DRIVERS / name).read_text()), *{"python": ["blocking"], "python_async": ["async"]}.get(client, [])]
-
-
-class Driver(Child):
-    """A client in a process of its own. Its argument is its options, with times in milliseconds.
-
-    It reads one call a line, and answers each with a line, all in JSON. Lines with an `event` come from its handlers.
-    """
-
-    def __init__(self, client: str, options: Document, **more: Any) -> None:
-        super().__init__(*driver_command(client), json.dumps(DRIVER_OPTIONS | options), **more)
-        self.events: list[Document] = []
-
-    def renew(self, options: Document) -> Self:
-        """Closes the client, and continues with a new one."""
-        self.call("renew", options=DRIVER_OPTIONS | options)
-        self.events.clear()
-        return self
-
-    def call(self, call: str, **step: object) -> Document:
-        self.send(json.dumps({"call": call, "board": "race", "score": "1", **step}))
-        while "event" in (answer := json.loads(self.line())):
-            self.events.append(answer)
-        return dict(answer)
-
-    def hear(self, wanted: Document) -> None:
-        """Waits for an event with these members."""
-        while not wanted.items() <= (self.events.pop(0) if self.events else json.loads(self.line())).items():
-            pass

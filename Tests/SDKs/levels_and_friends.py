@@ -4,8 +4,8 @@ import re
 from typing import Any
 from urllib.parse import quote
 
-from languages import Driver
 from laureld import Document
+from sdk_driver import Driver
 from stage import Stage
 
 BOARD = "/v1/leaderboards/race"

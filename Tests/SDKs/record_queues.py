@@ -6,7 +6,8 @@
 
 import json
 
-from languages import SDKS, Driver
+from languages import SDKS
+from sdk_driver import Driver
 from stage import SUM, Stage
 
 AT = 1_700_000_000_123

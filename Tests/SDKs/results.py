@@ -3,8 +3,8 @@
 from urllib.parse import quote
 
 from guests import LOST_GUEST
-from languages import Driver
 from laureld import Document
+from sdk_driver import Driver
 from stage import SUM, Stage
 from waiting import eventually
 

@@ -17,13 +17,14 @@ from pathlib import Path
 from string import Template
 
 from credentials import ConcurrentSignIn, TokenMaking
-from languages import DRIVERS, RENEWABLE, WORK, Driver
+from languages import DRIVERS, WORK
 from laureld import REPOSITORY, Document
 from levels_and_friends import Friends
 from player_tokens import SECRET, token
 from processes import run
 from proxy import Proxy, Seen
 from results import Results
+from sdk_driver import RENEWABLE, Driver
 from stage import SUM
 from waiting import PATIENCE, eventually
 

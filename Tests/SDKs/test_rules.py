@@ -1,6 +1,5 @@
 """The rules of docs/reference/sdks.md, for each client."""
 
-
 from credentials import InsecureHTTP
 from levels_and_friends import Friends, LevelManagement
 from results import Moderation

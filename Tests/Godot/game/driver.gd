@@ -1,5 +1,5 @@
 extends "console.gd"
-## Carries out the calls of sdks/cases.json: see Driver in Tests/SDKs/languages.py.
+## Carries out the calls of sdks/cases.json: see Driver in Tests/SDKs/sdk_driver.py.
 
 var laurel := LaurelClient.new()
 var page: LaurelPage

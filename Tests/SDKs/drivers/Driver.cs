@@ -1,4 +1,4 @@
-// Carries out the calls of sdks/cases.json: see Driver in ../languages.py.
+// Carries out the calls of sdks/cases.json: see Driver in ../sdk_driver.py.
 using System;
 using System.Collections.Generic;
 using System.Globalization;

@@ -1,4 +1,4 @@
-"""Carries out the calls of sdks/cases.json with either client: see Driver in ../languages.py."""
+"""Carries out the calls of sdks/cases.json with either client: see Driver in ../sdk_driver.py."""
 
 import asyncio
 import base64

@@ -9,6 +9,7 @@ import unittest
 from pathlib import Path
 from typing import Any
 
+from http_messages import Answer, send_json
 from laureld import SMALL_SEGMENTS, Laureld, on_free_ports
 from waiting import PATIENCE
 
@@ -30,13 +31,13 @@ class ConfiguredTest(unittest.TestCase):
     def connect(self, listener: str = "http") -> http.client.HTTPConnection:
         return self.enterContext(contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.ports[listener], timeout=PATIENCE)))
 
+    def call_api(self, method: str, path: str, body: object = None, headers: dict[str, str] | None = None) -> Answer:
+        """The path decides between the admin API, as the operator, and the public API."""
+        listener, key = ("admin", self.node.secret("operator.key")) if path.startswith("/admin/") else ("http", self.key)
+        return send_json(self.ports[listener], key, method, path, body, headers)
+
     def ask(self, method: str, path: str, body: object = None, headers: dict[str, str] | None = None) -> Any:
-        is_admin = path.startswith("/admin/")
-        key = (self.folder / "laurel-data/operator.key").read_text().strip() if is_admin else self.key
-        with contextlib.closing(self.connect("admin" if is_admin else "http")) as client:
-            client.request(method, path, json.dumps(body) if body is not None else None,
-                           {"Authorization": f"Bearer {key}", "Content-Type": "application/json", **(headers or {})})
-            return json.load(client.getresponse())
+        return json.loads(self.call_api(method, path, body, headers).body)
 
     def metrics(self) -> str:
         with contextlib.closing(self.connect("telemetry")) as client:

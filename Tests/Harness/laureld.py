@@ -1,7 +1,5 @@
 """The fixture that starts a node. TEST_PROGRAMS is the folder with laureld and laurel."""
 
-import contextlib
-import http.client
 import json
 import os
 import re
@@ -14,6 +12,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any, Self
 
+from http_messages import Answer, send_json
 from waiting import PATIENCE
 
 Document = dict[str, Any]
@@ -102,13 +101,14 @@ class Laureld:
 
     def administer(self, method: str, path: str, body: object = None) -> Any:
         """A request to the admin API as the operator, which must succeed."""
-        headers = {"Authorization": f"Bearer {self.secret('operator.key')}", "Content-Type": "application/json"}
-        with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.port("admin"), timeout=self.patience)) as admin:
-            admin.request(method, f"/admin/v1{path}", None if body is None else json.dumps(body), headers)
-            response = admin.getresponse()
-            document = json.load(response)
+        response = self.ask_as_operator(method, path, body)
+        document = json.loads(response.body)
         assert response.status < 300, document
         return document
+
+    def ask_as_operator(self, method: str, path: str, body: object = None) -> Answer:
+        """A request to the admin API, which may fail. `path` follows /admin/v1."""
+        return send_json(self.port("admin"), self.secret("operator.key"), method, f"/admin/v1{path}", body, seconds=self.patience)
 
     def _find(self, words: str, offset: int) -> tuple[str, int]:
         """Returns the line and the offset of its end."""

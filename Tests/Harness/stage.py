@@ -1,7 +1,5 @@
 """A real node behind the proxy."""
 
-import contextlib
-import http.client
 import json
 import os
 import tempfile
@@ -9,10 +7,11 @@ import unittest
 from pathlib import Path
 from typing import Any
 
+from http_messages import send_json
 from laureld import SMALL_SEGMENTS, Document, Laureld, on_free_ports
 from player_tokens import SIGNING_KEYS, token
 from proxy import Proxy
-from waiting import PATIENCE, eventually
+from waiting import eventually
 
 SUM = {"columns": [{"type": "integer", "operator": "sum"}]}
 
@@ -39,11 +38,7 @@ class Stage(unittest.TestCase):
         self.assertNotIn("code", self.administer("PATCH", f"/projects/{self.project}/settings", settings))
 
     def administer(self, method: str, path: str, body: object = None) -> Any:
-        operator = (self.folder / "laurel-data/operator.key").read_text().strip()
-        with contextlib.closing(http.client.HTTPConnection(self.admin.removeprefix("http://"), timeout=PATIENCE)) as node:
-            fields = {"Authorization": f"Bearer {operator}", "Content-Type": "application/json"}
-            node.request(method, f"/admin/v1{path}", json.dumps(body) if body else None, fields)
-            return json.loads(node.getresponse().read())
+        return json.loads(self.laureld.ask_as_operator(method, path, body or None).body)
 
     def make_key(self, *scopes: str, **more: object) -> str:
         key = str(self.administer("POST", f"/projects/{self.project}/keys", {"name": "test", "scopes": scopes, **more})["key"])
@@ -57,10 +52,7 @@ class Stage(unittest.TestCase):
 
     def ask(self, method: str, path: str, body: object = None, headers: dict[str, str] | None = None) -> Any:
         """Asks the node itself."""
-        with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.port, timeout=PATIENCE)) as node:
-            fields = {"Authorization": f"Bearer {self.key}", "Content-Type": "application/json", **(headers or {})}
-            node.request(method, path, json.dumps(body) if body else None, fields)
-            return json.loads(node.getresponse().read() or "null")
+        return json.loads(send_json(self.port, self.key, method, path, body or None, headers).body or "null")
 
     def create(self, name: str, definition: Document | None = None) -> None:
         self.ask("DELETE", f"/v1/leaderboards/{name}")

@@ -2,7 +2,6 @@
 
 import argparse
 import contextlib
-import http.client
 import json
 import signal
 import time
@@ -10,9 +9,10 @@ from pathlib import Path
 from typing import Any
 
 import launch
+from http_messages import send_json
 from laureld import PROGRAMS, REPOSITORY
 from ports import free_port
-from waiting import PATIENCE, eventually
+from waiting import eventually
 
 
 class Region:
@@ -24,10 +24,7 @@ class Region:
         method, path = request.split()
         options = self.cluster.options
         port, secret = (options.admin, "operator.key") if path.startswith("/admin") else (options.http, "admin.key")
-        headers = {"Authorization": f"Bearer {key or (self.data / secret).read_text().strip()}", "Content-Type": "application/json"}
-        with contextlib.closing(http.client.HTTPConnection("127.0.0.1", port, timeout=PATIENCE)) as connection:
-            connection.request(method, path, None if body is None else json.dumps(body), headers)
-            return json.loads(connection.getresponse().read() or "{}")
+        return json.loads(send_json(port, key or (self.data / secret).read_text().strip(), method, path, body).body or "{}")
 
     def send(self, number: signal.Signals, *kinds: str) -> None:
         """The kinds of processes are node and nats."""

@@ -8,7 +8,6 @@ import signal
 import socket
 import subprocess
 import tempfile
-import time
 import unittest
 from collections.abc import Callable
 from pathlib import Path
@@ -38,12 +37,17 @@ class Doctor(unittest.TestCase):
         return "\n".join("{level} {check} {message} {advice}".format(**item).replace("\n", " ") for item in items)
 
     def wait_for(self, condition: Callable[[str], object]) -> str:
-        end = time.monotonic() + PATIENCE
-        while not condition(report := self.doctor()):
+        reports: list[str] = []
+
+        def holds() -> bool:
+            reports.append(self.doctor())
+            if condition(reports[-1]):
+                return True
             self.assertFalse(self.servers.crashes())
-            self.assertLess(time.monotonic(), end, report)
-            time.sleep(1)
-        return report
+            return False
+
+        eventually(holds, lambda: reports[-1], costly=True)
+        return reports[-1]
 
     def expect(self, report: str, *patterns: str) -> None:
         for pattern in patterns:

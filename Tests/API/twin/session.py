@@ -14,7 +14,7 @@ from guests import SIGN_IN
 from laureld import Document
 from player_tokens import SECRET, token
 from servers import Standalone
-from waiting import PATIENCE
+from waiting import eventually
 
 from twin.accounts import Accounts, Bans
 from twin.board import Board
@@ -176,11 +176,13 @@ class Session:
         return response
 
     def wait_until(self, problem: Callable[[], str | None]) -> None:
-        end, pause = time.monotonic() + PATIENCE, 0.15
-        while found := problem():
-            if time.monotonic() > end:
-                raise MismatchError(found)
-            time.sleep(pause := min(pause * 1.5, 2))
+        found: str | None = None
+
+        def is_solved() -> bool:
+            nonlocal found
+            return not (found := problem())
+
+        eventually(is_solved, lambda: str(found), costly=True)
 
     def pages(self, request: str, field: str, limit: int = 1000, **query: Any) -> list[Document]:
         pages = [self.check(request, dict, limit=limit, **query)]

@@ -153,7 +153,7 @@ class Deployment:
             is_spread = len({shard.get("owner") for shard in shards}) == min(self.shards, len(self.hosts))
             return is_spread and all(map(is_settled, shards))
 
-        eventually(is_balanced, "every node has its share of the shards")
+        eventually(is_balanced, "every node has its share of the shards", steady=True, costly=True)
 
     def claim(self) -> tuple[int, int]:
         """The epoch of the first shard's newest claim, and the node that logged it."""
@@ -198,4 +198,4 @@ class Deployment:
             return len(replicas) == 2 and all(each.get("current") and not each.get("offline") for each in replicas)
 
         # A deposed leader needs 2 s to discard each uncommitted append, and may have one for every shard.
-        eventually(is_current, "the log's replicas are current", seconds=120 + 2 * self.shards)
+        eventually(is_current, "the log's replicas are current", seconds=120 + 2 * self.shards, steady=True, costly=True)

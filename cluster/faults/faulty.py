@@ -73,7 +73,8 @@ class Faults:
             self.cluster.kill(f"node-{index + 1}")
             time.sleep(2)
             self.cluster.start_node(index)
-        eventually(lambda: self.cluster.divide(count), "the shards are divided within ten minutes", seconds=began + 600 - time.monotonic())
+        eventually(lambda: self.cluster.divide(count), "the shards are divided within ten minutes",
+                   seconds=began + 600 - time.monotonic(), steady=True, costly=True)
         self.cluster.shards = count
         print(f"{count} shards after {time.monotonic() - began:.1f} s; a write took at most {self.load.longest_since(began):.2f} s")
 

@@ -194,30 +194,30 @@ costs: programs ## Count allocations and system calls per request, or instructio
 bench-http: programs ## Measure HTTP, compared with Node in front of Redis and a bare handler, and restarts (MEMBERS=1000000)
 	.ci/install wrk nodejs python3 redis-server
 	.ci/build --product laurel-bare-handler
-	python3 loadtest/http/compare.py .build-release/release/laureld .build-release/release/laurel-bare-handler
-	python3 loadtest/restart/restart.py .build-release/release/laureld --members $(MEMBERS)
+	$(python) loadtest/http/compare.py .build-release/release/laureld .build-release/release/laurel-bare-handler
+	$(python) loadtest/restart/restart.py .build-release/release/laureld --members $(MEMBERS)
 
 bench-device: programs ## Measure a score from a player's device, compared with a plain score (ARGS="--runs 3")
 	.ci/install wrk python3
-	python3 loadtest/http/device.py .build-release/release/laureld $(ARGS)
+	$(python) loadtest/http/device.py .build-release/release/laureld $(ARGS)
 
 bench-tls: programs ## Measure TLS, HTTP/2 and new connections, compared with nginx in front of Node and Redis
 	.ci/install golang-go nghttp2-client nginx-light nodejs openssl procps python3 redis-server wrk
-	python3 loadtest/http/tls.py .build-release/release/laureld $(ARGS)
+	$(python) loadtest/http/tls.py .build-release/release/laureld $(ARGS)
 
 bench-tenants: programs ## Measure the cost of limits, and the effect of one tenant's flood on another (ARGS="--runs 3")
 	.ci/install wrk python3
 	.ci/build --product laurel-load
-	python3 loadtest/http/tenants.py .build-release/release/laureld .build-release/release/laurel \
+	$(python) loadtest/http/tenants.py .build-release/release/laureld .build-release/release/laurel \
 		.build-release/release/laurel-load $(ARGS)
 
 bench-filter: programs ## Measure what the request filter adds to a score with prose (ARGS="--runs 3")
 	.ci/install wrk python3
-	python3 loadtest/leaderboards/prose.py .build-release/release/laureld $(ARGS)
+	$(python) loadtest/leaderboards/prose.py .build-release/release/laureld $(ARGS)
 
 bench-leaderboards: programs ## Measure a node with many small leaderboards (ARGS="--count 1000000")
 	.ci/install python3
-	python3 loadtest/leaderboards/measure.py .build-release/release/laureld $(ARGS)
+	$(python) loadtest/leaderboards/measure.py .build-release/release/laureld $(ARGS)
 
 bench-overload: programs ## Offer twice the capacity, and watch the refusals and the recovery (ARGS="--cluster --batch 1")
 	.ci/install python3 $(if $(findstring --cluster,$(ARGS)),postgresql python3-pip && .ci/install-nats)
@@ -263,7 +263,7 @@ dead-disks: backup-tools ## Destroy a loaded node 20 times, restore it from S3, 
 
 bench-tenfold: programs ## Compare ten times the usual sizes with the usual ones, and check that nothing is lost (ARGS="--only year")
 	.ci/install python3 gcc
-	PYTHONPATH=loadtest/leaderboards python3 loadtest/tenfold/compare.py .build-release/release/laureld $(ARGS)
+	$(python) loadtest/tenfold/compare.py .build-release/release/laureld $(ARGS)
 
 bench-all: ## Take the measurements of docs/reference/performance.md in one sitting, into .build-release/figures (ARGS="http restart")
 	.ci/install $(packages) nginx-light nodejs python3 python3-pip redis-server redis-tools wrk
@@ -275,7 +275,7 @@ bench-cluster: programs ## Measure three nodes with three log servers, and forwa
 	.ci/install python3 python3-pip
 	.ci/install-nats
 	.ci/build --product laurel-load
-	python3 loadtest/cluster/measure.py .build-release/release/laureld .build-nats/nats-server \
+	$(python) loadtest/cluster/measure.py .build-release/release/laureld .build-nats/nats-server \
 		.build-release/release/laurel-load $(ARGS)
 
 # In rows that don't need durability, it is off in all servers.

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """What a cluster reaches on one machine: three log servers and three nodes, beside one node by itself.
 
     measure.py LAURELD NATS_SERVER LAUREL_LOAD [--runs 3] [--seconds 6] [--moves 100] [--directory /tmp/laurel-cluster-figures]
@@ -17,8 +16,10 @@ Everything shares the machine's cores and its one disk, load included. Medians o
 """
 
 import argparse
+import contextlib
 import hashlib
 import http.client
+import itertools
 import json
 import math
 import os
@@ -30,13 +31,15 @@ import subprocess
 import sys
 import threading
 import time
+from collections.abc import Iterator, Mapping, Sequence
+from pathlib import Path
+from typing import Any, NamedTuple
 
-HERE = os.path.dirname(os.path.abspath(__file__))
+from laureld import REPOSITORY, Document, Laureld, on_free_ports
+from ports import free_port
+from waiting import eventually
+
 ALL_CORES = os.sched_getaffinity(0)
-sys.path.insert(0, os.path.join(HERE, "..", "http"))
-sys.path.insert(0, os.path.join(HERE, "..", "..", "cluster"))
-from compare import wait_until_up  # noqa: E402
-from ports import free_port  # noqa: E402
 
 SCENARIO = """
 name: {name}
@@ -56,19 +59,20 @@ seed: {seed}
 class Cluster:
     """Started by cluster/launch.py, which says when it is ready."""
 
-    def __init__(self, options, nodes, weights="", shards=64, dedicated=0):
+    def __init__(self, options: argparse.Namespace, nodes: int, weights: str = "", shards: int = 64, dedicated: int = 0) -> None:
         self.directory = os.path.join(options.directory, "cluster")
         shutil.rmtree(self.directory, ignore_errors=True)
         self.http, self.redis = free_port(range(nodes)), free_port(range(nodes))
         command = [
-            sys.executable, os.path.join(HERE, "..", "..", "cluster", "launch.py"), options.laureld, options.nats_server,
+            sys.executable, str(REPOSITORY / "cluster/launch.py"), options.laureld, options.nats_server,
             "--nodes", str(nodes), "--directory", self.directory, "--http", str(self.http), "--redis", str(self.redis),
             "--admin", str(free_port()), "--shards", str(shards), "--dedicated", str(dedicated)]
         self.admin = int(command[command.index("--admin") + 1])
         if weights:
             command += ["--weights", weights]
         self.process = subprocess.Popen(command, stdout=subprocess.PIPE, text=True)
-        self.lines = []
+        assert self.process.stdout
+        self.lines: list[str] = []
         for line in self.process.stdout:
             self.lines.append(line)
             if "is ready" in line:
@@ -78,11 +82,11 @@ class Cluster:
         self.key = os.path.join(self.directory, "node-1", "admin.key")
         with open(os.path.join(self.directory, "node-1", "operator.key")) as file:
             self.token = file.read().strip()
-        self.wait_until("every shard is where it should be", lambda: all(
-            shard["state"] == "owned" and shard["owner"] == shard["target"] for shard in self.ask("GET", "shards")["items"]))
+        eventually(lambda: all(each["state"] == "owned" and each["owner"] == each["target"] for each in self.ask("GET", "shards")["items"]),
+                   "every shard is where it should be", seconds=60)
 
-    def ask(self, method, path, body=None):
-        """An answer of the admin API; None if it can't give one yet."""
+    def ask(self, method: str, path: str, body: object = None) -> Any:
+        """A request to the admin API, which must succeed."""
         connection = http.client.HTTPConnection("127.0.0.1", self.admin, timeout=30)
         connection.request(method, "/admin/v1/" + path, body=json.dumps(body) if body is not None else None,
                            headers={"Authorization": "Bearer " + self.token, "Content-Type": "application/json"})
@@ -93,15 +97,15 @@ class Cluster:
             raise SystemExit(f"{method} {path}: {answer.status} {text.decode()}")
         return json.loads(text)
 
-    @staticmethod
-    def wait_until(what, condition, seconds=60):
-        end = time.monotonic() + seconds
-        while not condition():
-            if time.monotonic() > end:
-                raise SystemExit(f"it never happened that {what}")
-            time.sleep(0.02)
+    def move_shard(self, target: str) -> float:
+        """Hands the first shard over. Returns the time at which the target was prepared."""
+        eventually(lambda: self.ask("POST", "shards/0/move", {"to": target})["orders"][0]["state"] != "preparing",
+                   "the target follows", seconds=60, steady=True)
+        prepared = time.monotonic()
+        eventually(lambda: self.ask("GET", "shards/0")["owner"] == target, "the shard is handed over", seconds=60, steady=True)
+        return prepared
 
-    def pin(self):
+    def pin(self) -> bool:
         """Gives the first node a core of its own, and the second another with the load. False on a machine with one."""
         cores = sorted(ALL_CORES)
         if len(cores) < 2:
@@ -113,7 +117,7 @@ class Cluster:
         os.sched_setaffinity(0, {cores[1]})
         return True
 
-    def stop(self):
+    def stop(self) -> None:
         self.process.send_signal(signal.SIGTERM)
         try:
             self.process.wait(timeout=120)
@@ -121,32 +125,39 @@ class Cluster:
             self.process.kill()
 
 
-class Node:
-    """One by itself."""
+class Place(NamedTuple):
+    """Nodes on consecutive ports, and the file with their key."""
 
-    def __init__(self, options):
-        self.directory = os.path.join(options.directory, "node")
-        shutil.rmtree(self.directory, ignore_errors=True)
-        self.http, self.redis = free_port(), free_port()
-        self.process = subprocess.Popen(
-            [options.laureld, "--data-dir", self.directory, "--http", f"127.0.0.1:{self.http}", "--redis",
-             f"127.0.0.1:{self.redis}"], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
-        wait_until_up(self.http, "/readyz")
-        self.key = os.path.join(self.directory, "admin.key")
+    nodes: int
+    http: int
+    redis: int
+    key: str
 
-    def stop(self):
-        self.process.send_signal(signal.SIGTERM)
-        self.process.wait(timeout=60)
+
+@contextlib.contextmanager
+def one_node(options: argparse.Namespace) -> Iterator[Place]:
+    with Laureld(Path.cwd(), *on_free_ports("http", "redis"), data=Path(options.directory, "node"), program=[options.laureld]) as node:
+        yield Place(1, node.port(), node.port("redis"), str(node.data / "admin.key"))
+        node.stop()
+
+
+@contextlib.contextmanager
+def three_nodes(options: argparse.Namespace) -> Iterator[Place]:
+    cluster = Cluster(options, 3)
+    try:
+        yield Place(3, cluster.http, cluster.redis, cluster.key)
+    finally:
+        cluster.stop()
 
 
 class Load:
     """Runs of laurel-load."""
 
-    def __init__(self, options):
+    def __init__(self, options: argparse.Namespace) -> None:
         self.options = options
         self.number = 0
 
-    def start(self, target, key, name, prepared=False, flags=(), **scenario):
+    def run(self, target: str, key: str, name: str, *, flags: Sequence[str] = (), **scenario: Any) -> Document:
         self.number += 1
         path = os.path.join(self.options.directory, f"run-{self.number}")
         with open(path + ".yaml", "w") as file:
@@ -155,60 +166,49 @@ class Load:
                       "preload": 0, "pipeline": 1, "seconds": self.options.seconds, **scenario}
             file.write(SCENARIO.format(**values) + (f"rate: {scenario['rate']}\n" if "rate" in scenario else ""))
         command = [self.options.laurel_load, "run", path + ".yaml", "--target", target, "--key", "@" + key, "--report", path, *flags]
-        if prepared:
-            command.append("--skip-preparation")
-        return path, subprocess.Popen(command, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True)
-
-    @staticmethod
-    def result(started):
-        path, process = started
-        _, errors = process.communicate(timeout=300)
-        if process.returncode != 0:
-            raise SystemExit(errors)
+        done = subprocess.run(command, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True, timeout=300, check=False)
+        if done.returncode != 0:
+            raise SystemExit(done.stderr)
         with open(path + ".json") as file:
             report = json.load(file)
-        result = report.get("result", report)
+        result: Document = report.get("result", report)
         if result["all"]["failed"]:
             raise SystemExit(f"{path}: {result['all']['failed']} failed: {result['errors']}")
         return result
 
-    def run(self, *arguments, **scenario):
-        return self.result(self.start(*arguments, **scenario))
 
-
-def idle(place, load, name, nodes=1):
+def idle(place: Place, load: Load, name: str) -> tuple[float, float]:
     """Microseconds of one write at a time, half of them and 99 of 100: at the board's owner, which is the fastest of the nodes."""
     results = [load.run(f"http://127.0.0.1:{place.http + index}", place.key, name, arrivals="constant", rate=50)
-               for index in range(nodes)]
+               for index in range(place.nodes)]
     return min((result["all"]["latency"]["p50"], result["all"]["latency"]["p99"]) for result in results)
 
 
-def updates(places, load, name):
-    """Updates a second to several nodes at once. Places: of Redis listeners, with their key."""
-    first, *others = (f"redis://127.0.0.1:{port}" for port, _ in places)
+def updates(place: Place, load: Load, name: str) -> float:
+    """Updates a second to all nodes at once."""
+    first, *others = (f"redis://127.0.0.1:{place.redis + index}" for index in range(place.nodes))
     # A repeated request often changes nothing, and then isn't a durable update.
     flags = [f"--distinct={min(load.options.seconds, 20) * 1_000_000}", *(f"--node={other}" for other in others)]
-    return load.run(first, places[0][1], name, flags=flags, boards=96, connections=16 * len(places), pipeline=500)["all"]["perSecond"]
+    return float(load.run(first, place.key, name, flags=flags, boards=96, connections=16 * place.nodes, pipeline=500)["all"]["perSecond"])
 
 
-def place_figures(place, load, options, nodes):
+def place_figures(place: Place, load: Load, options: argparse.Namespace) -> dict[str, float]:
     """Medians of one node, or of the cluster."""
     figures = {}
     if options.only != "updates":
-        runs = [idle(place, load, "idle", nodes) for _ in range(options.runs)]
+        runs = [idle(place, load, "idle") for _ in range(options.runs)]
         for index, name in enumerate(("p50", "p99")):
             figures[f"a durable write at a time, {name}, ms"] = statistics.median(run[index] for run in runs) / 1000
     if options.only != "idle":
-        doors = [(place.redis + index, place.key) for index in range(nodes)]
         figures["durable updates a second, pipelines"] = statistics.median(
-            updates(doors, load, "updates") for _ in range(options.runs))
+            updates(place, load, "updates") for _ in range(options.runs))
     return figures
 
 
-def forwarding(cluster, load, runs):
+def forwarding(cluster: Cluster, load: Load, runs: int) -> dict[str, list[float]]:
     """For each kind of load: requests a second at the owner, and through a node that owns nothing."""
     # The members that the first reads find are there for the others.
-    kinds = {
+    kinds: dict[str, tuple[str, Document]] = {
         "HTTP, one write at a time on each of 64 connections": ("http", {"connections": 64}),
         "HTTP, one read at a time on each of 64 connections": ("http", {"connections": 64, "mix": "{rank: 1}", "preload": 10000}),
         "Redis, pipelines of 500 writes on 8 connections": ("redis", {"connections": 8, "pipeline": 500}),
@@ -216,7 +216,7 @@ def forwarding(cluster, load, runs):
     }
     rows = {}
     for kind, (wire, scenario) in kinds.items():
-        turns = ([], [])
+        turns: tuple[list[float], ...] = ([], [])
         for _ in range(runs):
             for index, rates in enumerate(turns):
                 port = (cluster.http if wire == "http" else cluster.redis) + index
@@ -229,10 +229,12 @@ def forwarding(cluster, load, runs):
 class Writers:
     """Clients that write to one leaderboard, one request after the other, each by way of another node."""
 
-    def __init__(self, cluster, ports, board):
+    def __init__(self, cluster: Cluster, ports: list[int], board: str) -> None:
         with open(cluster.key) as file:
             self.headers = {"X-Api-Key": file.read().strip(), "Content-Type": "application/json"}
-        self.board, self.is_over, self.ends, self.problems = board, False, [], []
+        self.board, self.is_over = board, False
+        self.ends: list[float] = []
+        self.problems: list[str] = []
         self.members = 0  # If set, the writes are spread over this many.
         self.send(http.client.HTTPConnection("127.0.0.1", ports[0], timeout=30), "/v1/leaderboards", {
             "id": board, "columns": [{"name": "points", "type": "integer", "operator": "sum"}]})
@@ -240,7 +242,7 @@ class Writers:
         for thread in self.threads:
             thread.start()
 
-    def send(self, connection, path, body):
+    def send(self, connection: http.client.HTTPConnection, path: str, body: object) -> bool:
         connection.request("POST", path, body=json.dumps(body), headers=self.headers)
         answer = connection.getresponse()
         text = answer.read()
@@ -248,40 +250,37 @@ class Writers:
             self.problems.append(f"{answer.status} {text.decode()}")
         return answer.status < 300
 
-    def write(self, port, number):
+    def write(self, port: int, number: int) -> None:
         connection = http.client.HTTPConnection("127.0.0.1", port, timeout=30)
         while not self.is_over:
             user = f"player-{len(self.ends) * 7919 % self.members}" if self.members else f"u{number}"
             if self.send(connection, "/v1/scores/update", {"leaderboard": self.board, "user": user, "score": 1}):
                 self.ends.append(time.monotonic())
 
-    def longest_gap(self, since):
+    def longest_gap(self, since: float) -> float:
         """Milliseconds."""
         ends = sorted(end for end in self.ends if end >= since)
-        return max((later - end for end, later in zip(ends, ends[1:])), default=0) * 1000
+        return max((later - end for end, later in itertools.pairwise(ends)), default=0) * 1000
 
-    def stop(self):
+    def stop(self) -> None:
         self.is_over = True
         for thread in self.threads:
             thread.join()
 
 
-def hand_overs(cluster, count):
+def hand_overs(cluster: Cluster, count: int) -> tuple[list[float], list[float]]:
     """For each move, and for each pause between two: the longest time in which nothing was acknowledged."""
     writers = Writers(cluster, [cluster.http + number % 3 for number in range(4)], "handover")
     nodes = [node["id"] for node in cluster.ask("GET", "nodes")["items"]]
     moved, quiet = [], []
     try:
-        for number in range(count):
+        for _ in range(count):
             began = time.monotonic()
             time.sleep(0.5)
             quiet.append(writers.longest_gap(began))
             owner = cluster.ask("GET", "shards/0")["owner"]
             target = nodes[(nodes.index(owner) + 1) % len(nodes)]
-            cluster.wait_until("the target follows", lambda: cluster.ask("POST", "shards/0/move", {"to": target})
-                               ["orders"][0]["state"] != "preparing")
-            began = time.monotonic() - 0.2
-            cluster.wait_until("the shard was handed over", lambda: cluster.ask("GET", "shards/0")["owner"] == target)
+            began = cluster.move_shard(target) - 0.2
             time.sleep(0.3)
             moved.append(writers.longest_gap(began))
     finally:
@@ -291,7 +290,7 @@ def hand_overs(cluster, count):
     return moved, quiet
 
 
-def relocation(cluster, members, orders):
+def relocation(cluster: Cluster, members: int, orders: Mapping[str, tuple[str, str, object]]) -> None:
     """Gives each order in turn, while clients write to a small leaderboard and to a large one. Both leave their shards."""
     small, large = (Writers(cluster, [cluster.http + number for number in range(3)], board) for board in leaving_boards())
     try:
@@ -320,17 +319,17 @@ def relocation(cluster, members, orders):
         large.stop()
 
 
-def leaving_boards():
+def leaving_boards() -> list[str]:
     names = (f"board-{number}" for number in range(20))
     return [name for name in names if hashlib.sha256(f"default\0{name}".encode()).digest()[0] >= 64][:2]
 
 
-def quantile(values, part):
+def quantile(values: list[float], part: float) -> float:
     """The least that so large a part is not above."""
     return sorted(values)[math.ceil(part * len(values)) - 1]
 
 
-def main():
+def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("laureld")
     parser.add_argument("nats_server")
@@ -350,12 +349,9 @@ def main():
     if options.only in (None, "idle", "updates"):
         # One after the other: what a node does behind a load, such as checkpoints, must not take from the next one.
         figures = []
-        for place, nodes in ((Node, 1), (Cluster, 3)):
-            place = place(options, *([nodes] if nodes > 1 else []))
-            try:
-                figures.append(place_figures(place, load, options, nodes))
-            finally:
-                place.stop()
+        for running in (one_node, three_nodes):
+            with running(options) as place:
+                figures.append(place_figures(place, load, options))
         print("| figure | a node by itself | the cluster | ratio |\n|---|---|---|---|")
         for name in figures[0]:
             one, many = (figure[name] for figure in figures)

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Single durable scores and ranks over HTTP, beside Node in front of Redis, and beside a bare handler.
 
     compare.py LAURELD BARE_HANDLER [--runs 5] [--seconds 3] [--connections 64] [--users 100000] [--directory /tmp/laurel-http]
@@ -18,29 +17,15 @@ import shutil
 import socket
 import statistics
 import subprocess
-import time
 from collections.abc import Iterator
 from pathlib import Path
 
+from laureld import Laureld, on_free_ports
+from ports import free_port
+from probes import listens
+from waiting import eventually
+
 HERE = Path(__file__).resolve().parent
-
-
-def free_port() -> int:
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        return int(probe.getsockname()[1])
-
-
-def wait_until_up(port: int, path: str) -> None:
-    """Waits for an answer over HTTP."""
-    for _ in range(400):
-        with contextlib.suppress(OSError):
-            connection = http.client.HTTPConnection("127.0.0.1", port, timeout=5)
-            connection.request("GET", path)
-            if connection.getresponse().status < 500:
-                return
-        time.sleep(0.05)
-    raise SystemExit(f"nothing answers on port {port}")
 
 
 def run_wrk(port: int, script: str, connections: int, seconds: int, environment: dict[str, str]) -> str:
@@ -64,12 +49,7 @@ def server(port: int, *command: str | Path) -> Iterator[int]:
     """Runs a server until the end of the block. Its port is open when the block begins."""
     process = subprocess.Popen([str(word) for word in command], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
     try:
-        for _ in range(400):
-            with contextlib.suppress(OSError), socket.create_connection(("127.0.0.1", port), timeout=5):
-                break
-            time.sleep(0.05)
-        else:
-            raise SystemExit(f"{command[0]} does not listen")
+        eventually(lambda: listens(port), f"{command[0]} listens", seconds=20)
         yield port
     finally:
         process.terminate()
@@ -151,9 +131,9 @@ def main() -> None:
             "redis-server", "--port", "{port}", "--bind", "127.0.0.1", "--save", "", "--dir", directory / "redis",
             "--appendonly", "yes", "--appendfsync", "always")
         node = start("node", HERE / "node-redis.mjs", "{port}", str(redis))
-        laurel = start(options.laureld, "--data-dir", directory / "laurel", "--http", "127.0.0.1:{port}")
+        laureld = servers.enter_context(Laureld(Path.cwd(), *on_free_ports("http"), data=directory / "laurel", program=[options.laureld]))
+        laurel, key = laureld.port(), laureld.secret("admin.key")
         bare = start(options.bare_handler, "{port}")
-        key = (directory / "laurel/admin.key").read_text().strip()
         enter_all(laurel, key, redis, options.users)
         environment = {"LAUREL_KEY": key, "LAUREL_USERS": str(options.users)}
         kinds = {"one durable score": "single.lua", "one rank": "rank.lua"}

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """A node's processor time for a durable score from a player's device, beside a plain score.
 
     device.py LAURELD [LAURELD ...] [--runs 5] [--seconds 3] [--players 200000] [--set NAME=VALUE]
@@ -12,7 +11,6 @@ import argparse
 import base64
 import contextlib
 import hmac
-import http.client
 import json
 import os
 import random
@@ -24,7 +22,9 @@ import time
 import uuid
 from pathlib import Path
 
-from compare import HERE, free_port, wait_until_up
+from client import Client
+from compare import HERE
+from laureld import Laureld, on_free_ports
 
 SECRET = os.urandom(32)
 
@@ -42,30 +42,22 @@ def write_players(path: Path, count: int) -> None:
             print(user, f"{signed}.{encoded(hmac.digest(SECRET, signed.encode(), 'sha256'))}", file=file)
 
 
-def call(port: int, method: str, path: str, credential: str, body: object) -> None:
-    with contextlib.closing(http.client.HTTPConnection("127.0.0.1", port, timeout=30)) as connection:
-        connection.request(method, path, json.dumps(body), {"Authorization": f"Bearer {credential}", "Content-Type": "application/json"})
-        if (response := connection.getresponse()).status >= 300:
-            raise SystemExit(f"{method} {path}: {response.read().decode()}")
+class Game(Laureld):
+    """A node with both leaderboards."""
 
+    def __init__(self, program: Path, data: Path, settings: list[str]) -> None:
+        super().__init__(Path.cwd(), *on_free_ports("http", "admin"), "history=off", *settings, data=data, program=[program.resolve()])
+        self.program = program
 
-class Node:
-    """A laureld with both leaderboards, which ends with `stack`."""
-
-    def __init__(self, program: Path, data: Path, settings: list[str], stack: contextlib.ExitStack) -> None:
-        self.program, self.port, admin = program, free_port(), free_port()
-        settings = [f"data-dir={data}", f"http=127.0.0.1:{self.port}", f"admin=127.0.0.1:{admin}", "history=off", *settings]
-        self.process = stack.enter_context(subprocess.Popen(
-            [program.resolve(), *(f"--set={each}" for each in settings)], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL))
-        stack.callback(self.process.terminate)
-        wait_until_up(self.port, "/readyz")
-        self.key = (data / "admin.key").read_text().strip()
+    def prepare(self) -> None:
+        self.key = self.secret("admin.key")
         keys = [{"id": "game", "algorithm": "HS256", "material": base64.b64encode(SECRET).decode()}]
-        call(admin, "PATCH", "/admin/v1/projects/default/settings", (data / "operator.key").read_text().strip(),
-             {"player_tokens": {"keys": keys}})
-        for board, periods in (("plain", ()), ("game", ("week", "day"))):
-            windows = [{"name": each, "every": each} for each in periods]
-            call(self.port, "POST", "/v1/leaderboards", self.key, {"id": board, "windows": windows})
+        self.administer("PATCH", "/projects/default/settings", {"player_tokens": {"keys": keys}})
+        with contextlib.closing(Client(self.port(), self.key)) as client:
+            for board, periods in (("plain", ()), ("game", ("week", "day"))):
+                windows = [{"name": each, "every": each} for each in periods]
+                if "code" in (response := client.ask("POST /v1/leaderboards", {"id": board, "windows": windows})):
+                    raise SystemExit(f"{board} can't be created: {response}")
 
     def processor_seconds(self) -> float:
         user, system = Path(f"/proc/{self.process.pid}/stat").read_text().rpartition(")")[2].split()[11:13]
@@ -75,7 +67,7 @@ class Node:
         """Returns scores a second, and microseconds of processor time for each."""
         before = self.processor_seconds()
         output = subprocess.check_output(
-            ["wrk", "-t1", "-c64", f"-d{seconds}s", "-s", HERE / "device.lua", f"http://127.0.0.1:{self.port}/v1/scores/update", "--",
+            ["wrk", "-t1", "-c64", f"-d{seconds}s", "-s", HERE / "device.lua", f"http://127.0.0.1:{self.port()}/v1/scores/update", "--",
              *arguments], text=True, timeout=seconds + 60)
         if "Non-2xx" in output or "Socket errors" in output:
             raise SystemExit(output)
@@ -92,8 +84,11 @@ def main() -> None:
     options = parser.parse_args()
     with tempfile.TemporaryDirectory(prefix="laurel-device-") as folder, contextlib.ExitStack() as stack:
         write_players(players := Path(folder, "players"), options.players)
-        results: dict[Node, list[tuple[float, ...]]] = {
-            Node(program, Path(folder, str(index)), options.set, stack): [] for index, program in enumerate(options.programs)}
+        results: dict[Game, list[tuple[float, ...]]] = {}
+        for index, program in enumerate(options.programs):
+            node = stack.enter_context(Game(program, Path(folder, str(index)), options.set))
+            node.prepare()
+            results[node] = []
         for run in map(str, range(options.runs)):
             for node, rows in results.items():
                 rows.append(node.measure(options.seconds, players, run, node.key) + node.measure(options.seconds, players, run))

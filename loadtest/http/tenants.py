@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """What limits cost who keeps to them, and what one tenant's flood costs another.
 
     tenants.py LAURELD LAUREL LAUREL_LOAD [--runs 5] [--seconds 4] [--directory /tmp/laurel-tenants]
@@ -14,13 +13,15 @@ import argparse
 import http.client
 import json
 import os
-import shutil
 import signal
 import statistics
 import subprocess
 import time
+from pathlib import Path
 
-from compare import free_port, wait_until_up, wrk
+from benchmarks import scratch
+from compare import wrk
+from laureld import Laureld, on_free_ports
 
 STEADY = """
 name: {name}
@@ -35,50 +36,32 @@ connections: {connections}
 duration: {seconds}
 """
 
+# The figures of each run, for each of the cases that take turns.
+Turns = tuple[list[float], ...]
 
-class Node:
-    """A running laureld, and the command that administers it."""
 
-    def __init__(self, options):
+class Host(Laureld):
+    """A node for tenants, and the command that administers it."""
+
+    def __init__(self, options: argparse.Namespace) -> None:
+        super().__init__(Path.cwd(), *on_free_ports("http", "admin"), data=options.directory / "data", program=[options.laureld])
         self.options = options
-        shutil.rmtree(options.directory, ignore_errors=True)
-        os.makedirs(options.directory)
-        self.port, admin = free_port(), free_port()
-        data = os.path.join(options.directory, "data")
-        quiet = {"stdout": subprocess.DEVNULL, "stderr": subprocess.DEVNULL}
-        self.process = subprocess.Popen(
-            [options.laureld, "--data-dir", data, "--http", f"127.0.0.1:{self.port}",
-             "--admin", f"127.0.0.1:{admin}"], **quiet)
-        self.environment = {
-            **os.environ, "LAUREL_ADMIN": f"http://127.0.0.1:{admin}",
-            "LAUREL_OPERATOR_TOKEN": "@" + os.path.join(data, "operator.key")}
-        wait_until_up(self.port, "/readyz")
-        wait_until_up(admin, "/")
 
-    def laurel(self, *arguments):
+    def laurel(self, *arguments: str | Path) -> None:
+        access = {"LAUREL_ADMIN": f"http://127.0.0.1:{self.port('admin')}", "LAUREL_OPERATOR_TOKEN": f"@{self.data}/operator.key"}
         subprocess.run(
-            [self.options.laurel, *arguments], env=self.environment, cwd=self.options.directory, check=True,
-            stdout=subprocess.DEVNULL)
+            [self.options.laurel, *arguments], env=os.environ | access, cwd=self.options.directory, check=True, stdout=subprocess.DEVNULL)
 
-    def project(self, name):
-        """Makes a tenant with one project. Answers the file that its key is in."""
+    def project(self, name: str) -> Path:
+        """Creates a tenant with one project. Returns the file with its key."""
         self.laurel("tenants", "create", "--id", name, "--name", name, "--plan", "unlimited")
         self.laurel("projects", "create", "--tenant", name, "--id", name, "--name", name)
-        file = os.path.join(self.options.directory, name + ".key")
-        self.laurel(
-            "keys", "create", "--project", name, "--name", "bench", "--scopes", "read,write,admin", "--key-file", file)
+        file = Path(self.options.directory, f"{name}.key")
+        self.laurel("keys", "create", "--project", name, "--name", "bench", "--scopes", "read,write,admin", "--key-file", file)
         return file
 
-    def stop(self):
-        self.process.send_signal(signal.SIGTERM)
-        try:
-            self.process.wait(timeout=60)
-        except subprocess.TimeoutExpired:
-            self.process.kill()
-        shutil.rmtree(self.options.directory, ignore_errors=True)
 
-
-def make_board(port, key):
+def make_board(port: int, key: str) -> None:
     column = {"name": "score", "type": "integer", "order": "desc", "operator": "latest"}
     connection = http.client.HTTPConnection("127.0.0.1", port, timeout=10)
     connection.request(
@@ -87,25 +70,25 @@ def make_board(port, key):
     assert connection.getresponse().status == 201
 
 
-def by_turns(node, options, keys, prefix):
+def by_turns(node: Host, options: argparse.Namespace, keys: list[str], prefix: str) -> Turns:
     """Updates a second with each of two keys."""
-    turns = ([], [])
+    turns: Turns = ([], [])
     for _ in range(options.runs):
         for rates, key in zip(turns, keys):
             environment = {"LAUREL_KEY": key, "LAUREL_USERS": "1000000", "LAUREL_PREFIX": prefix}
-            rates.append(wrk(node.port, "single.lua", 128, options.seconds, environment))
+            rates.append(wrk(node.port(), "single.lua", 128, options.seconds, environment))
     return turns
 
 
-def keyed(node, *projects):
-    """Makes a board for each. Answers the keys."""
-    keys = [open(file).read().strip() for file in projects]
+def keyed(node: Host, *projects: Path) -> list[str]:
+    """Creates a leaderboard in each. Returns the keys."""
+    keys = [file.read_text().strip() for file in projects]
     for key in keys:
-        make_board(node.port, key)
+        make_board(node.port(), key)
     return keys
 
 
-def scanning(node, options):
+def scanning(node: Host, options: argparse.Namespace) -> Turns:
     """Updates a second without the filter, and with it and names of which it has to read every byte."""
     off, on = node.project("off"), node.project("on")
     node.laurel("settings", "set", "off", "filter.mode=off")
@@ -113,7 +96,7 @@ def scanning(node, options):
     return by_turns(node, options, keyed(node, off, on), "O'Hara & Søn; {the 3rd} = ")
 
 
-def limits(node, options):
+def limits(node: Host, options: argparse.Namespace) -> Turns:
     """Updates a second without and with limits, by turns."""
     plain, full = node.project("plain"), node.project("full")
     node.laurel(
@@ -125,25 +108,26 @@ def limits(node, options):
     return by_turns(node, options, keyed(node, plain, full), "player-")
 
 
-def load(node, options, name, key, rate, connections, seconds):
+def load(node: Host, options: argparse.Namespace, name: str, key: Path, rate: int, connections: int,
+         seconds: int) -> subprocess.Popen[bytes]:
     file = os.path.join(options.directory, name)
     with open(file + ".yaml", "w") as scenario:
         scenario.write(STEADY.format(name=name, rate=rate, connections=connections, seconds=seconds))
     return subprocess.Popen(
-        [options.laurel_load, "run", file + ".yaml", "--target", f"http://127.0.0.1:{node.port}", "--key", "@" + key,
+        [options.laurel_load, "run", file + ".yaml", "--target", f"http://127.0.0.1:{node.port()}", "--key", f"@{key}",
          "--report", file], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
 
 
-def p99(options):
-    report = json.load(open(os.path.join(options.directory, "steady.json")))
-    return next(row for row in report["operations"] if row["name"] == "update")["latency"]["p99"] / 1000
+def p99(options: argparse.Namespace) -> float:
+    report = json.loads((options.directory / "steady.json").read_text())
+    return float(next(row for row in report["operations"] if row["name"] == "update")["latency"]["p99"]) / 1000
 
 
-def whale(node, options):
+def whale(node: Host, options: argparse.Namespace) -> Turns:
     """Milliseconds of the steady tenant's p99: alone, beside the other one at its limit, beside it far beyond that."""
     steady, flood = node.project("steady"), node.project("flood")
     node.laurel("limits", "set", "flood", "--rate", "1000/s:1000")
-    turns = ([], [], [])
+    turns: Turns = ([], [], [])
     for _ in range(options.runs):
         load(node, options, "steady", steady, 500, 16, 10).wait()
         turns[0].append(p99(options))
@@ -159,25 +143,22 @@ def whale(node, options):
     return turns
 
 
-def main():
+def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("laureld")
     parser.add_argument("laurel")
     parser.add_argument("laurel_load")
     parser.add_argument("--runs", type=int, default=5)
     parser.add_argument("--seconds", type=int, default=4)
-    parser.add_argument("--directory", default="/tmp/laurel-tenants")
+    parser.add_argument("--directory", type=Path, default="/tmp/laurel-tenants")
     options = parser.parse_args()
     for program in ("laureld", "laurel", "laurel_load"):
         setattr(options, program, os.path.abspath(getattr(options, program)))
-    options.directory = os.path.abspath(options.directory)
-    node = Node(options)
-    try:
+    options.directory = options.directory.resolve()
+    with scratch(options.directory), Host(options) as node:
         without, limited = limits(node, options)
         unfiltered, filtered = scanning(node, options)
         alone, within, beside = whale(node, options)
-    finally:
-        node.stop()
     print("| measure | value |")
     print("|---|---|")
     report_rates("a key and nothing else", without, "rates, address lists and the filter", limited)
@@ -188,14 +169,14 @@ def main():
         print(f"| {name} | {ranged(figures)}, ratio {ratio:.2f} |")
 
 
-def report_rates(name, before, other_name, after):
+def report_rates(name: str, before: list[float], other_name: str, after: list[float]) -> None:
     spread = (max(before) - min(before)) / statistics.median(before)
     print(f"| single durable updates, {name} | {statistics.median(before) / 1000:.1f}k/s, spread {spread:.0%} |")
     ratio = statistics.median(a / b for a, b in zip(after, before))
     print(f"| {other_name} | {statistics.median(after) / 1000:.1f}k/s, ratio {ratio:.2f} |")
 
 
-def ranged(times):
+def ranged(times: list[float]) -> str:
     return f"{statistics.median(times):.1f} ms ({min(times):.1f} to {max(times):.1f})"
 
 

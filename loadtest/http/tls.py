@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Scores, ranks and new connections over TLS, beside nginx in front of Node and Redis.
 
     tls.py LAURELD [LAURELD ...] [--runs 3] [--seconds 2] [--only REGEX] [--set NAME=VALUE] [--shared]
@@ -23,7 +22,10 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
 
-from compare import HERE, free_port
+from compare import HERE
+from laureld import Laureld
+from ports import free_port
+from waiting import eventually
 
 USERS = 100_000
 NGINX = """
@@ -52,12 +54,8 @@ def run(*command: str | Path, text: str | None = None, **variables: str) -> str:
     return done.stdout
 
 
-def wait_for(*command: str) -> None:
-    for _ in range(600):
-        if subprocess.run(command, capture_output=True, timeout=60, check=False).returncode == 0:
-            return
-        time.sleep(0.1)
-    raise SystemExit(f"{' '.join(command)} keeps failing")
+def succeeds(*command: str) -> bool:
+    return subprocess.run(command, capture_output=True, timeout=60, check=False).returncode == 0
 
 
 @dataclass
@@ -93,12 +91,13 @@ class Bench(contextlib.ExitStack):
         (folder / "ranks").write_text("".join(f"/v1/leaderboards/bench/rank/{user}\n" for user in self.users[::10]))
         cores = sorted(os.sched_getaffinity(0))
         self.server_cores = cores if is_shared else cores[len(cores) // 2:]
+        self.pinning = ("taskset", "--cpu-list", ",".join(map(str, self.server_cores)))
         # SwiftNIO counts the machine's cores, whatever the affinity is.
         os.environ["NIO_SINGLETON_GROUP_LOOP_COUNT"] = str(len(self.server_cores))
         os.sched_setaffinity(0, set(cores) - set(self.server_cores) or cores)
 
     def start(self, *command: str | Path) -> int:
-        command = ("taskset", "--cpu-list", ",".join(map(str, self.server_cores)), *command)
+        command = (*self.pinning, *command)
         process = self.enter_context(subprocess.Popen(command, cwd=self.folder, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL))
         self.callback(process.terminate)
         return process.pid
@@ -107,21 +106,21 @@ class Bench(contextlib.ExitStack):
         redis, node = str(free_port()), str(free_port())
         server = Server("nginx, Node and Redis", free_port(), [self.start(
             "redis-server", "--port", redis, "--bind", "127.0.0.1", "--save", "", "--appendonly", "yes", "--appendfsync", "always")])
-        wait_for("redis-cli", "-p", redis, "PING")
+        eventually(lambda: succeeds("redis-cli", "-p", redis, "PING"), "Redis replies", seconds=60)
         run("redis-cli", "-p", redis, "--pipe", text="".join(f"ZADD bench 0 {user}\r\n" for user in self.users))
         server.processes.append(self.start("node", HERE / "node-redis.mjs", node, redis))
         (self.folder / "nginx.conf").write_text(NGINX.format(workers=len(self.server_cores), node=node, port=server.port))
         master = self.start("/usr/sbin/nginx", "-p", self.folder, "-e", "stderr", "-c", "nginx.conf")
-        wait_for(*server.curl(f"/v1/leaderboards/bench/rank/{self.users[0]}"))
+        eventually(lambda: succeeds(*server.curl(f"/v1/leaderboards/bench/rank/{self.users[0]}")), "nginx returns a rank", seconds=60)
         server.processes += map(int, run("pgrep", "--parent", str(master)).split())
         return server
 
     def start_laurel(self, program: Path, settings: list[str]) -> Server:
         port = free_port()
-        settings = [f"data-dir=laurel-{port}", f"http=127.0.0.1:{port}", "tls-certificate=certificate.pem", "tls-key=key.pem", *settings]
-        server = Server(str(program), port, [self.start(program.resolve(), *(f"--set={each}" for each in settings))])
-        wait_for(*server.curl("/readyz"))
-        server.key = (self.folder / f"laurel-{port}/admin.key").read_text().strip()
+        node = self.enter_context(Laureld(
+            self.folder, f"http=127.0.0.1:{port}", "tls-certificate=certificate.pem", "tls-key=key.pem", *settings,
+            data=Path(f"laurel-{port}"), program=[*self.pinning, program.resolve()]))
+        server = Server(str(program), port, [node.process.pid], node.secret("admin.key"))
         for board, operator in (("bench", "best"), ("total", "sum")):
             definition = {"id": board, "columns": [{"type": "integer", "operator": operator}]}
             run(*server.curl("/v1/leaderboards"), "--json", json.dumps(definition))

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Measures how soon a watcher sees a single score, directly and through nginx, and what watchers cost who read nothing.
 
     delays.py LAURELD [--nginx /usr/sbin/nginx] [--scores 100] [--stalled 1000] [--directory /tmp/laurel-delays]
@@ -9,30 +8,25 @@ Those who read nothing stay until the node closes them, while the board goes on 
 
 import argparse
 import json
-import os
 import pathlib
 import random
-import shutil
 import socket
 import subprocess
 import time
 
-from node import Node
-from watchers import CLOCK, summary
+from benchmarks import BenchmarkNode, scratch, summary
+from ports import free_port
+from probes import listens
+from waiting import eventually
+from watchers import CLOCK
 
 DEFINITION = '{"id":"race","columns":[{"name":"points","type":"integer","operator":"latest"}]}'
 
 
-def free_port() -> int:
-    with socket.socket() as found:
-        found.bind(("127.0.0.1", 0))
-        return int(found.getsockname()[1])
-
-
-def proxy(nginx: str, directory: str, target: int) -> tuple[subprocess.Popen[bytes], int]:
+def proxy(nginx: str, directory: pathlib.Path, target: int) -> tuple[subprocess.Popen[bytes], int]:
     """nginx in front of a node, with nothing set but the node's address."""
     port = free_port()
-    folder = pathlib.Path(directory, "nginx")
+    folder = directory / "nginx"
     folder.mkdir(parents=True)
     (folder / "nginx.conf").write_text(
         f"daemon off; pid {folder}/pid; error_log {folder}/error.log; events {{}}\n"
@@ -41,21 +35,17 @@ def proxy(nginx: str, directory: str, target: int) -> tuple[subprocess.Popen[byt
         f"server {{ listen 127.0.0.1:{port}; location / {{ proxy_pass http://127.0.0.1:{target}; }} }} }}\n"
     )
     process = subprocess.Popen([nginx, "-p", str(folder), "-c", str(folder / "nginx.conf")])
-    while True:
-        try:
-            socket.create_connection(("127.0.0.1", port)).close()
-            return process, port
-        except OSError:
-            time.sleep(0.05)
+    eventually(lambda: listens(port), "nginx listens")
+    return process, port
 
 
-def score(node: Node, value: int) -> None:
+def score(node: BenchmarkNode, value: int) -> None:
     body = json.dumps({"leaderboard": "race", "user": "clock", "score": value})
     status, answer = node.request(node.connect(), "POST", "/v1/scores/update", body)
     assert status == 200, answer
 
 
-def delays(node: Node, port: int, count: int) -> list[float]:
+def delays(node: BenchmarkNode, port: int, count: int) -> list[float]:
     """From before a score is sent until its page is there."""
     request = f"GET /v1/leaderboards/race/live HTTP/1.1\r\nHost: localhost\r\nX-Api-Key: {node.key}\r\n\r\n"
     times = []
@@ -74,7 +64,7 @@ def delays(node: Node, port: int, count: int) -> list[float]:
     return sorted(times)
 
 
-def stalled(node: Node, count: int) -> None:
+def stalled(node: BenchmarkNode, count: int) -> None:
     players = node.connect()
     node.request(players, "GET", "/readyz")
     before, files = node.resident(), node.file_count()
@@ -84,7 +74,7 @@ def stalled(node: Node, count: int) -> None:
         connection = socket.socket()
         # With a large one, the system takes pages for minutes.
         connection.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 4096)
-        connection.connect(("127.0.0.1", node.port))
+        connection.connect(("127.0.0.1", node.port()))
         connection.sendall(request.encode())
         connections.append(connection)
     begun = time.monotonic()
@@ -110,22 +100,17 @@ def main() -> None:
     parser.add_argument("--stalled", type=int, default=100)
     parser.add_argument("--directory", default="/tmp/laurel-delays")
     options = parser.parse_args()
-    shutil.rmtree(options.directory, ignore_errors=True)
-    os.makedirs(options.directory)
-    node = Node(options.laureld, options.directory + "/data", f"--set=http-streams-per-address={options.stalled + 10}")
-    nginx = None
-    try:
+    limit = f"http-streams-per-address={options.stalled + 10}"
+    with scratch(options.directory) as directory, BenchmarkNode(options.laureld, directory / "data", limit) as node:
         status, answer = node.request(node.connect(), "POST", "/v1/leaderboards", DEFINITION)
         assert status == 201, answer
-        nginx, port = proxy(options.nginx, options.directory, node.port)
-        print(f"a score is seen after {summary(delays(node, node.port, options.scores))}")
-        print(f"through nginx after {summary(delays(node, port, options.scores))}")
-        stalled(node, options.stalled)
-    finally:
-        node.process.kill()
-        if nginx:
+        nginx, port = proxy(options.nginx, directory, node.port())
+        try:
+            print(f"a score is seen after {summary(delays(node, node.port(), options.scores))}")
+            print(f"through nginx after {summary(delays(node, port, options.scores))}")
+            stalled(node, options.stalled)
+        finally:
             nginx.terminate()
-        shutil.rmtree(options.directory, ignore_errors=True)
 
 
 if __name__ == "__main__":

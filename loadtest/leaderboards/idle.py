@@ -1,7 +1,6 @@
-#!/usr/bin/env python3
 """Measures the processor time of an idle node, empty and with many projects, and of starting and stopping it.
 
-    loadtest/leaderboards/idle.py .build-release/bin/laureld [--projects 10000] [--seconds 60]
+    idle.py LAURELD [--projects 10000] [--seconds 60]
 
 Each project has a tenant, a key, and a weekly leaderboard with one score.
 """
@@ -14,19 +13,19 @@ import os
 import tempfile
 import time
 
-from node import Node
+from benchmarks import BenchmarkNode
 
 
-def processor_time(node: Node) -> float:
+def processor_time(node: BenchmarkNode) -> float:
     """Reads the process's clock (clock_getcpuclockid), which is finer than /proc."""
     return time.clock_gettime(~node.process.pid << 3 | 2)
 
 
-def add_project(node: Node, number: int, plan: str = "unlimited") -> None:
+def add_project(node: BenchmarkNode, number: int, plan: str = "unlimited") -> None:
     name = f"game-{number}"
-    node.administer("POST", "tenants", {"id": name, "name": name, "plan": plan})
-    node.administer("POST", f"tenants/{name}/projects", {"id": name, "name": name})
-    key = node.administer("POST", f"projects/{name}/keys", {"name": "server", "scopes": ["write", "admin"]})["key"]
+    node.administer("POST", "/tenants", {"id": name, "name": name, "plan": plan})
+    node.administer("POST", f"/tenants/{name}/projects", {"id": name, "name": name})
+    key = node.administer("POST", f"/projects/{name}/keys", {"name": "server", "scopes": ["write", "admin"]})["key"]
     requests = {
         "/v1/leaderboards": {"id": "race", "windows": [{"name": "weekly", "every": "week"}]},
         "/v1/scores/update": {"leaderboard": "race", "user": "ann", "score": 1},
@@ -39,7 +38,7 @@ def add_project(node: Node, number: int, plan: str = "unlimited") -> None:
             assert response.status < 300, content
 
 
-def report(node: Node, title: str, settle: float, seconds: float) -> None:
+def report(node: BenchmarkNode, title: str, settle: float, seconds: float) -> None:
     time.sleep(settle)
     before = processor_time(node)
     time.sleep(seconds)
@@ -54,18 +53,16 @@ def main() -> None:
     parser.add_argument("--seconds", type=float, default=60, help="length of each measurement")
     parser.add_argument("--settle", type=float, default=360, help="seconds between the last request and the measurement")
     options = parser.parse_args()
-    with tempfile.TemporaryDirectory() as directory:
-        node = Node(options.laureld, directory, "--admin", "127.0.0.1:0", "--set", "log-level=warning")
-        try:
-            print(f"start: {processor_time(node):.2f} s of processor time", flush=True)
-            report(node, "empty", 2, options.seconds)
-            if options.projects:
-                with concurrent.futures.ThreadPoolExecutor(16) as threads:
-                    list(threads.map(lambda number: add_project(node, number, options.plan), range(options.projects)))
-                report(node, f"{options.projects:,} projects", options.settle, options.seconds)
-            before = processor_time(node)
-        finally:
-            node.stop()
+    with (tempfile.TemporaryDirectory() as directory,
+          BenchmarkNode(options.laureld, directory, "admin=127.0.0.1:0", "log-level=warning") as node):
+        print(f"start: {processor_time(node):.2f} s of processor time", flush=True)
+        report(node, "empty", 2, options.seconds)
+        if options.projects:
+            with concurrent.futures.ThreadPoolExecutor(16) as threads:
+                list(threads.map(lambda number: add_project(node, number, options.plan), range(options.projects)))
+            report(node, f"{options.projects:,} projects", options.settle, options.seconds)
+        before = processor_time(node)
+        node.stop()
         print(f"stop: {os.times().children_user + os.times().children_system - before:.2f} s of processor time")
 
 

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Makes many small leaderboards in a node of its own, and measures what must not grow with their number.
 
     measure.py LAURELD [--count 100000] [--directory /tmp/laurel-leaderboards]
@@ -9,13 +8,14 @@ meanwhile, and what the project's usage and the last checkpoints take. The node 
 """
 
 import argparse
+import math
 import os
-import shutil
 import statistics
 import threading
 import time
 
-from node import Node, name
+from benchmarks import BenchmarkNode, name, scratch
+from waiting import eventually
 
 ENTRIES = 3
 DEFINITION = {
@@ -27,7 +27,7 @@ DEFINITION = {
 class Bystander(threading.Thread):
     """Asks for a rank again and again, and remembers the longest wait."""
 
-    def __init__(self, node: Node) -> None:
+    def __init__(self, node: BenchmarkNode) -> None:
         super().__init__()
         self.node, self.longest, self.is_over = node, 0.0, False
 
@@ -45,7 +45,7 @@ class Bystander(threading.Thread):
         return self.longest
 
 
-def list_pages(node: Node, count: int) -> tuple[float, float]:
+def list_pages(node: BenchmarkNode, count: int) -> tuple[float, float]:
     """Times pages of 100 from all over the list."""
     connection = node.connect()
     times = []
@@ -61,17 +61,17 @@ def list_pages(node: Node, count: int) -> tuple[float, float]:
     return statistics.median(times), max(times)
 
 
-def settle(node: Node, seconds: float) -> float:
+def settle(node: BenchmarkNode, seconds: float) -> float:
     """Waits until the history has caught up and checkpoints are taken. Returns the processor's share of an idle second."""
-    while os.environ.get("LAUREL_HISTORY") != "off" and node.administer("GET", "feed")["waiting_bytes"]:
-        time.sleep(1)
+    if os.environ.get("LAUREL_HISTORY") != "off":
+        eventually(lambda: not node.administer("GET", "/feed")["waiting_bytes"], seconds=math.inf, costly=True)
     time.sleep(seconds)
     before = node.processor_time()
     time.sleep(5)
     return (node.processor_time() - before) / 5
 
 
-def measure(node: Node, count: int, empty: int, idle_seconds: float) -> None:
+def measure(node: BenchmarkNode, count: int, empty: int, idle_seconds: float) -> None:
     times = [node.upload(count, f"user-{user}") for user in range(ENTRIES)]
     bystander = Bystander(node)
     bystander.start()
@@ -92,9 +92,7 @@ def main() -> None:
     parser.add_argument("--directory", default="/tmp/laurel-leaderboards")
     parser.add_argument("--idle", type=int, default=75, help="seconds between the last event and the measurement of memory")
     options = parser.parse_args()
-    shutil.rmtree(options.directory, ignore_errors=True)
-    node = Node(options.laureld, options.directory, "--admin", "127.0.0.1:0")
-    try:
+    with scratch(options.directory), BenchmarkNode(options.laureld, options.directory, "admin=127.0.0.1:0") as node:
         time.sleep(2)
         empty = node.resident()
         print("| leaderboards | resident bytes each | page of 100: median, longest (ms) | a rank meanwhile, longest (ms) "
@@ -105,10 +103,9 @@ def main() -> None:
             node.create(range(made, count), DEFINITION)
             made = count
             measure(node, count, empty, options.idle)
-        print(f"\nStop, with the last checkpoints: {node.stop():.1f} s")
-    finally:
-        node.process.kill()
-        shutil.rmtree(options.directory, ignore_errors=True)
+        begun = time.monotonic()
+        node.stop()
+        print(f"\nStop, with the last checkpoints: {time.monotonic() - begun:.1f} s")
 
 
 if __name__ == "__main__":

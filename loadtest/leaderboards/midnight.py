@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Lets the week of many leaderboards end at the same moment, and measures when everybody knows.
 
     midnight.py LAURELD [--count 1000000] [--directory /tmp/laurel-midnight]
@@ -12,19 +11,16 @@ needs `cc`, and a LAURELD that links the C library dynamically.
 """
 
 import argparse
+import contextlib
 import datetime
+import math
 import multiprocessing
-import os
-import pathlib
-import shutil
-import sys
 import threading
 import time
 
-from node import Node, name
-
-sys.path.append(str(pathlib.Path(__file__).resolve().parent.parent / "tenfold"))
-from clock import Clock
+from benchmark_clock import Clock
+from benchmarks import BenchmarkNode, name, scratch
+from waiting import eventually
 
 MINUTE = datetime.timedelta(minutes=1)
 
@@ -32,7 +28,7 @@ MINUTE = datetime.timedelta(minutes=1)
 class Player(threading.Thread):
     """Sends a score again and again, and remembers how long each took."""
 
-    def __init__(self, node: Node) -> None:
+    def __init__(self, node: BenchmarkNode) -> None:
         super().__init__(daemon=True)
         self.node, self.times, self.is_over = node, list[tuple[float, float]](), False
 
@@ -55,7 +51,7 @@ class Player(threading.Thread):
         return f"{len(times)} scores, p99 {times[len(times) * 99 // 100] * 1000:.1f} ms, longest {times[-1] * 1000:.1f} ms"
 
 
-def prepare(node: Node, count: int, end: datetime.datetime) -> None:
+def prepare(node: BenchmarkNode, count: int, end: datetime.datetime) -> None:
     weekday = end.strftime("%A").lower()
     week = {"name": "weekly", "every": "week", "weekday": weekday, "at": f"{end:%H:%M}"}
     definition = {"columns": [{"name": "score", "type": "integer", "operator": "best"}], "windows": [week]}
@@ -63,10 +59,10 @@ def prepare(node: Node, count: int, end: datetime.datetime) -> None:
     node.upload(count, "first")
 
 
-def await_rest(node: Node, clock: Clock, end: datetime.datetime) -> None:
+def await_rest(node: BenchmarkNode, clock: Clock, end: datetime.datetime) -> None:
     """Waits until no work of the preparation is left to compete with the end."""
-    while node.administer("GET", "feed")["waiting_bytes"] > 0 and time.time() < end.timestamp():
-        time.sleep(1)
+    eventually(lambda: not node.administer("GET", "/feed")["waiting_bytes"] or time.time() >= end.timestamp(),
+               seconds=math.inf, costly=True)
     if time.time() > end.timestamp() - 120:
         raise SystemExit("The history wasn't ready in time. Lower --count.")
     # Makes the last checkpoints due.
@@ -79,7 +75,7 @@ def await_rest(node: Node, clock: Clock, end: datetime.datetime) -> None:
     print("The node is still busy, which may delay the end.", flush=True)
 
 
-def ended(node: Node, count: int, end: float, patience: float) -> tuple[int, float]:
+def ended(node: BenchmarkNode, count: int, end: float, patience: float) -> tuple[int, float]:
     """How many leaderboards have told their end, and the seconds that it took."""
     connection = node.connect()
     seen: set[str] = set()
@@ -105,13 +101,10 @@ def main() -> None:
     parser.add_argument("--directory", default="/tmp/laurel-midnight")
     parser.add_argument("--patience", type=float, default=1200, help="seconds after the end at which to give up")
     options = parser.parse_args()
-    shutil.rmtree(options.directory, ignore_errors=True)
-    directory = pathlib.Path(options.directory).resolve()
-    directory.mkdir(parents=True)
-    clock = Clock(directory, None)
-    os.environ.update(clock.environment)
-    node = Node(options.laureld, str(directory / "data"), "--admin", "127.0.0.1:0")
-    try:
+    with contextlib.ExitStack() as stack:
+        directory = stack.enter_context(scratch(options.directory))
+        clock = Clock(directory, None)
+        node = stack.enter_context(BenchmarkNode(options.laureld, directory / "data", "admin=127.0.0.1:0", environment=clock.environment))
         begun = time.time()
         # Well under an hour, or the node's hourly jobs would always coincide with the end.
         midnight = datetime.datetime.now(datetime.UTC).replace(second=0, microsecond=0) + 40 * MINUTE
@@ -133,9 +126,6 @@ def main() -> None:
         print(f"before: {player.summary(0, end)}")
         print(f"after:  {player.summary(end, time.time())}")
         print(f"memory: {node.resident() / 1e9:.1f} GB")
-    finally:
-        node.process.kill()
-        shutil.rmtree(options.directory, ignore_errors=True)
 
 
 if __name__ == "__main__":

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Measures how long the dashboard's pages take with many players.
 
     pages.py LAURELD [--players 1000000] [--times 200] [--directory /tmp/laurel-pages]
@@ -10,15 +9,14 @@ its size. The node listens on free ports of 127.0.0.1 only.
 import argparse
 import http.client
 import random
-import shutil
 import time
 
-from node import Node
+from benchmarks import BenchmarkNode, scratch
 
 BOARDS = ["race", "cup", "arena", "ladder"]
 
 
-def fill(node: Node, players: int) -> None:
+def fill(node: BenchmarkNode, players: int) -> None:
     """Scores with a few leaders far ahead, as in games."""
     chance = random.Random(1)
     for board in BOARDS:
@@ -61,11 +59,9 @@ def main() -> None:
     parser.add_argument("--times", type=int, default=200)
     parser.add_argument("--directory", default="/tmp/laurel-pages")
     options = parser.parse_args()
-    shutil.rmtree(options.directory, ignore_errors=True)
-    node = Node(options.laureld, options.directory, "--admin", "127.0.0.1:0")
-    try:
+    with scratch(options.directory), BenchmarkNode(options.laureld, options.directory, "admin=127.0.0.1:0") as node:
         fill(node, options.players)
-        visitor = Visitor(node.said("The dashboard, for whoever").split()[-1])
+        visitor = Visitor(next(line.split()[-1] for line in node.greeting.splitlines() if line.startswith("The dashboard")))
         print("| page | median (ms) | 95th percentile (ms) | bytes |\n|---|---|---|---|", flush=True)
         race = "/leaderboards/race"
         for path in ["", "/leaderboards", race, f"{race}?user=player-4000", f"{race}/end", "/player?user=player-4000", "/review", "/plan"]:
@@ -73,9 +69,6 @@ def main() -> None:
             times = sorted(taken for taken, _ in found)
             median, high = times[len(times) // 2], times[len(times) * 95 // 100]
             print(f"| `{path or '/'}` | {median * 1000:.1f} | {high * 1000:.1f} | {found[0][1]} |", flush=True)
-    finally:
-        node.process.kill()
-        shutil.rmtree(options.directory, ignore_errors=True)
 
 
 if __name__ == "__main__":

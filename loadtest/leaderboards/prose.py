@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Measures what the request filter adds to a durable score with 900 bytes of prose in its metadata.
 
 Runs wrk with the filter off and on, in turns, and prints the medians of the server's processor time for one score.
@@ -14,7 +13,7 @@ import statistics
 import subprocess
 import tempfile
 
-from node import Node
+from benchmarks import BenchmarkNode
 
 BYTE_COUNT = 900
 ENGLISH = (
@@ -39,9 +38,9 @@ def metadata(sentences: str, is_escaped: bool) -> str:
     return document.decode()
 
 
-def microseconds(node: Node, mode: str, note: str, seconds: int) -> float:
-    node.administer("PATCH", "projects/default/settings", {"filter": {"mode": mode}})
-    script = pathlib.Path(node.directory, "prose.lua")
+def microseconds(node: BenchmarkNode, mode: str, note: str, seconds: int) -> float:
+    node.administer("PATCH", "/projects/default/settings", {"filter": {"mode": mode}})
+    script = pathlib.Path(node.data, "prose.lua")
     script.write_text(
         f"""local headers = {{["X-Api-Key"] = "{node.key}", ["Content-Type"] = "application/json"}}
         request = function()
@@ -51,14 +50,14 @@ def microseconds(node: Node, mode: str, note: str, seconds: int) -> float:
         encoding="utf-8",
     )
     before = node.processor_time()
-    command = ["wrk", "-t1", "-c64", f"-d{seconds}s", "-s", str(script), f"http://127.0.0.1:{node.port}"]
+    command = ["wrk", "-t1", "-c64", f"-d{seconds}s", "-s", str(script), f"http://127.0.0.1:{node.port()}"]
     report = subprocess.check_output(command, text=True)
     requests = re.search(r"(\d+) requests in", report)
     assert requests and "Non-2xx" not in report, report
     return (node.processor_time() - before) * 1e6 / int(requests[1])
 
 
-def compare(node: Node, name: str, runs: int, seconds: int) -> float:
+def compare(node: BenchmarkNode, name: str, runs: int, seconds: int) -> float:
     note = metadata(*TEXTS[name])
     turns = [[microseconds(node, mode, note, seconds) for mode in ("off", "block")] for _ in range(runs)]
     off, on = (statistics.median(turn[index] for turn in turns) for index in (0, 1))
@@ -72,15 +71,11 @@ def main() -> None:
     parser.add_argument("--runs", type=int, default=5)
     parser.add_argument("--seconds", type=int, default=2)
     options = parser.parse_args()
-    with tempfile.TemporaryDirectory() as directory:
-        node = Node(options.laureld, directory, "--admin", "127.0.0.1:0", "--set", "history=off")
-        try:
-            assert node.request(node.connect(), "POST", "/v1/leaderboards", '{"id":"race"}')[0] == 201
-            microseconds(node, "off", metadata(ENGLISH, False), options.seconds)  # Fills the leaderboard.
-            print("| text | no filter | filter | ratio |\n|---|---|---|---|")
-            worst = max(compare(node, name, options.runs, options.seconds) for name in TEXTS)
-        finally:
-            node.stop()
+    with tempfile.TemporaryDirectory() as directory, BenchmarkNode(options.laureld, directory, "admin=127.0.0.1:0", "history=off") as node:
+        assert node.request(node.connect(), "POST", "/v1/leaderboards", '{"id":"race"}')[0] == 201
+        microseconds(node, "off", metadata(ENGLISH, False), options.seconds)  # Fills the leaderboard.
+        print("| text | no filter | filter | ratio |\n|---|---|---|---|")
+        worst = max(compare(node, name, options.runs, options.seconds) for name in TEXTS)
     if worst > 2:
         raise SystemExit("The filter more than doubles the cost of a score.")
 

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Measures imports, exports and searches of one large leaderboard, and what windows and dimensions cost a score.
 
     ranking.py LAURELD LAUREL [--members 1000000]
@@ -15,20 +14,20 @@ import statistics
 import subprocess
 import time
 
-from node import Node
+from benchmarks import BenchmarkNode
 from telemetry import running
 
 RICH = {"windows": [{"name": unit, "every": unit} for unit in ("day", "week", "month", "year")], "dimensions": ["country", "device"]}
 
 
-def files(node: Node, laurel: str, count: int) -> None:
-    file, chance = pathlib.Path(node.directory, "../large.csv"), random.Random(1)
+def files(node: BenchmarkNode, laurel: str, count: int) -> None:
+    file, chance = pathlib.Path(node.data, "../large.csv"), random.Random(1)
     with file.open("w") as table:
         table.write("user,score,at\n")
         table.writelines(f"player-{number},{chance.uniform(0, 1e6):.2f},2026-01-01T12:00:00Z\n" for number in range(count))
     for command in (["import", str(file)], ["export", "large"]):
         begun, spent = time.monotonic(), node.processor_time()
-        process = subprocess.Popen([laurel, *command, "--http", f"127.0.0.1:{node.port}", "--key", f"@{node.directory}/admin.key"],
+        process = subprocess.Popen([laurel, *command, "--http", f"127.0.0.1:{node.port()}", "--key", f"@{node.data}/admin.key"],
                                    stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
         _, status, usage = os.wait4(process.pid, 0)
         assert status == 0
@@ -36,7 +35,7 @@ def files(node: Node, laurel: str, count: int) -> None:
               f"CPU: {usage.ru_utime + usage.ru_stime:.1f} s in the command, {node.processor_time() - spent:.1f} s in the node", flush=True)
 
 
-def reads(node: Node, count: int) -> None:
+def reads(node: BenchmarkNode, count: int) -> None:
     connection = node.connect()
     targets = ["top", f"top?from_rank={count - 9}", "place?score=500000", "range?min_score=1&max_score=900000", "histogram"]
     times: dict[str, list[float]] = {target: [] for target in [*targets, "tiers?percents=1,10,50&user=player-1"]}
@@ -48,7 +47,7 @@ def reads(node: Node, count: int) -> None:
         print(f"{target}: {statistics.median(taken) * 1e6:.0f} µs, {statistics.median(taken) / statistics.median(times['top']):.2f} of top")
 
 
-def writes(node: Node) -> None:
+def writes(node: BenchmarkNode) -> None:
     """The node's processor time. Each score is added, and so moves its entry in every ranking."""
     connection, chance = node.connect(), random.Random(2)
     for name, more in (("plain", {}), ("rich", RICH)):
@@ -76,10 +75,10 @@ def main() -> None:
     parser.add_argument("laurel")
     parser.add_argument("--members", type=int, default=1_000_000)
     options = parser.parse_args()
-    with running(options.laureld, "--set", "history=off") as node:
+    with running(options.laureld, "history=off") as node:
         files(node, options.laurel, options.members)
         reads(node, options.members)
-    with running(options.laureld, "--set", "history=off") as node:
+    with running(options.laureld, "history=off") as node:
         writes(node)
 
 

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Measures how fast the scores of a leaderboard are ranked by other rules, and what a client notices.
 
     replay.py LAURELD [--count 1000000] [--directory /tmp/laurel-replay]
@@ -8,13 +7,12 @@ second one is measured. The node listens on free ports of 127.0.0.1 only.
 """
 
 import argparse
-import shutil
 import time
 from collections.abc import Iterator
 from typing import Any
 
+from benchmarks import BenchmarkNode, name, scratch
 from midnight import Player
-from node import Node, name
 
 BOARD = name(0)
 # Leaves nothing out, but has every entry recomputed from the history.
@@ -30,7 +28,7 @@ def scores(count: int) -> Iterator[bytes]:
         yield "".join(lines).encode()
 
 
-def replay(node: Node, rules: str) -> tuple[float, dict[str, Any]]:
+def replay(node: BenchmarkNode, rules: str) -> tuple[float, dict[str, Any]]:
     connection = node.connect()
     begun = time.time()
     path = f"/v1/leaderboards/{BOARD}/replays"
@@ -50,9 +48,7 @@ def main() -> None:
     parser.add_argument("--count", type=int, default=1_000_000)
     parser.add_argument("--directory", default="/tmp/laurel-replay")
     options = parser.parse_args()
-    shutil.rmtree(options.directory, ignore_errors=True)
-    node = Node(options.laureld, options.directory)
-    try:
+    with scratch(options.directory), BenchmarkNode(options.laureld, options.directory) as node:
         # The player sends to a thousand leaderboards.
         node.create(range(1000), {"columns": [{"name": "points", "type": "integer", "operator": "sum"}]})
         status, answer = node.request(node.connect(), "POST", "/v1/scores/bulk", scores(options.count), "application/x-ndjson")
@@ -71,9 +67,6 @@ def main() -> None:
         print(f"the same content: {answer['comparison']['same']}")
         print(f"before:    {player.summary(0, start)}")
         print(f"meanwhile: {player.summary(start, end)}")
-    finally:
-        node.process.kill()
-        shutil.rmtree(options.directory, ignore_errors=True)
 
 
 if __name__ == "__main__":

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Measures the processor time that all four review rules add to an honest score.
 
     rules.py LAURELD [--rounds 40]
@@ -12,14 +11,14 @@ import json
 import random
 import tempfile
 
-from node import Node
+from benchmarks import BenchmarkNode
 
 RULES = [{"rule": "beyond", "score": 1e12, "then": "hide"}, {"rule": "jump", "factor": 1e9},
          {"rule": "pace", "scores": 9999}, {"rule": "outlier", "factor": 1e9}]
 PLAYERS, BATCH_SIZE, BATCHES_PER_ROUND = 100_000, 1000, 20
 
 
-def measure(node: Node, rounds: int) -> dict[str, float]:
+def measure(node: BenchmarkNode, rounds: int) -> dict[str, float]:
     """Microseconds per score, by leaderboard."""
     connection, chance = node.connect(), random.Random(1)
 
@@ -47,12 +46,8 @@ def main() -> None:
     parser.add_argument("laureld")
     parser.add_argument("--rounds", type=int, default=40)
     options = parser.parse_args()
-    with tempfile.TemporaryDirectory() as directory:
-        node = Node(options.laureld, directory, "--set", "history=off")
-        try:
-            cost = measure(node, options.rounds)
-        finally:
-            node.stop()
+    with tempfile.TemporaryDirectory() as directory, BenchmarkNode(options.laureld, directory, "history=off") as node:
+        cost = measure(node, options.rounds)
     print(f"{cost['plain']:.2f} µs per score without rules, {cost['ruled']:.2f} with them: {cost['ruled'] / cost['plain'] - 1:+.1%}")
 
 

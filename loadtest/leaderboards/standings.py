@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Measures the processor time that overall standings add to a score, and how long their first read takes.
 
     standings.py LAURELD [--players 100000] [--levels 100] [--played 10] [--rounds 20]
@@ -13,14 +12,14 @@ import random
 import tempfile
 import time
 
-from node import Node
+from benchmarks import BenchmarkNode
 
 RULES = {"none": None, "points": {"points": list(range(100, 0, -1))}, "sum": {"by": "sum"}}
 BATCH_SIZE, BATCHES_PER_ROUND = 1000, 10
 Lap = tuple[int, int, int]
 
 
-def measure(node: Node, options: argparse.Namespace) -> None:
+def measure(node: BenchmarkNode, options: argparse.Namespace) -> None:
     connection, chance = node.connect(), random.Random(1)
 
     def send(method: str, path: str, body: object = None) -> None:
@@ -75,12 +74,8 @@ def main() -> None:
     parser.add_argument("--played", type=int, default=10, help="levels for each player")
     parser.add_argument("--rounds", type=int, default=20)
     options = parser.parse_args()
-    with tempfile.TemporaryDirectory() as directory:
-        node = Node(options.laureld, directory, "--set", "history=off")
-        try:
-            measure(node, options)
-        finally:
-            node.stop()
+    with tempfile.TemporaryDirectory() as directory, BenchmarkNode(options.laureld, directory, "history=off") as node:
+        measure(node, options)
 
 
 if __name__ == "__main__":

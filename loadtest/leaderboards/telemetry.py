@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Measures what telemetry costs in updates a second, and how large and slow a scrape is with many projects.
 
     telemetry.py LAURELD [--pairs 20] [--seconds 2] [--projects 1000]
@@ -21,7 +20,8 @@ import time
 import urllib.request
 from collections.abc import Callable, Iterator
 
-from node import Node, name
+from benchmarks import BenchmarkNode, name
+from waiting import eventually
 
 SCRIPT = pathlib.Path(__file__).parent.parent / "http" / "single.lua"
 DEFINITION = {"columns": [{"name": "points", "type": "integer"}]}
@@ -36,27 +36,22 @@ class Collector(http.server.BaseHTTPRequestHandler):
 
 
 @contextlib.contextmanager
-def running(laureld: str, *options: str) -> Iterator[Node]:
-    with tempfile.TemporaryDirectory() as directory:
-        node = Node(laureld, f"{directory}/node", "--admin", "127.0.0.1:0", *options)
-        try:
-            node.create([0], DEFINITION)
-            yield node
-        finally:
-            node.process.kill()
-            node.process.wait()
+def running(laureld: str, *settings: str) -> Iterator[BenchmarkNode]:
+    with tempfile.TemporaryDirectory() as directory, BenchmarkNode(laureld, f"{directory}/node", "admin=127.0.0.1:0", *settings) as node:
+        node.create([0], DEFINITION)
+        yield node
 
 
-def scrape(node: Node, path: str = "") -> tuple[float, bytes]:
+def scrape(node: BenchmarkNode, path: str = "") -> tuple[float, bytes]:
     begun = time.perf_counter()
-    with urllib.request.urlopen(node.said("Metrics are at").split()[-1] + path) as answer:
+    with urllib.request.urlopen(f"http://127.0.0.1:{node.port('telemetry')}/metrics{path}") as answer:
         text = answer.read()
     return time.perf_counter() - begun, text
 
 
-def updates(node: Node, seconds: int, seed: int, is_scraped: bool) -> float:
+def updates(node: BenchmarkNode, seconds: int, seed: int, is_scraped: bool) -> float:
     environment = {**os.environ, "LAUREL_KEY": node.key, "LAUREL_BOARD": name(0), "LAUREL_SEED": str(seed)}
-    command = ["wrk", "-t1", "-c128", f"-d{seconds}s", "-s", str(SCRIPT), f"http://127.0.0.1:{node.port}/v1/scores/update"]
+    command = ["wrk", "-t1", "-c128", f"-d{seconds}s", "-s", str(SCRIPT), f"http://127.0.0.1:{node.port()}/v1/scores/update"]
     with subprocess.Popen(command, env=environment, stdout=subprocess.PIPE, text=True) as load:
         if is_scraped:
             scrape(node)
@@ -65,8 +60,8 @@ def updates(node: Node, seconds: int, seed: int, is_scraped: bool) -> float:
     return float(report.split("Requests/sec:")[1].split()[0])
 
 
-def compare(off: Node, on: Node, pairs: int, rate: Callable[[Node, int], float]) -> None:
-    rates: dict[Node, list[float]] = {off: [], on: []}
+def compare(off: BenchmarkNode, on: BenchmarkNode, pairs: int, rate: Callable[[BenchmarkNode, int], float]) -> None:
+    rates: dict[BenchmarkNode, list[float]] = {off: [], on: []}
     for pair in range(pairs):
         for node in (off, on) if pair % 2 else (on, off):
             node.process.send_signal(signal.SIGCONT)
@@ -77,15 +72,14 @@ def compare(off: Node, on: Node, pairs: int, rate: Callable[[Node, int], float])
     print(f"on / off: {middle:.3f}, half of the pairs between {low:.3f} and {high:.3f}", flush=True)
 
 
-def scrape_projects(node: Node, count: int) -> None:
-    node.administer("POST", "tenants", {"id": "studio", "name": "Studio", "plan": "unlimited"})
+def scrape_projects(node: BenchmarkNode, count: int) -> None:
+    node.administer("POST", "/tenants", {"id": "studio", "name": "Studio", "plan": "unlimited"})
     for number in range(count):
-        node.administer("POST", "tenants/studio/projects", {"id": f"game-{number}", "name": "Game"})
-        node.key = node.administer("POST", f"projects/game-{number}/keys", {"name": "Key", "scopes": ["write", "admin"]})["key"]
+        node.administer("POST", "/tenants/studio/projects", {"id": f"game-{number}", "name": "Game"})
+        node.key = node.administer("POST", f"/projects/game-{number}/keys", {"name": "Key", "scopes": ["write", "admin"]})["key"]
         node.create([0], DEFINITION, connections=1)
         node.upload(1, "ada")
-    while f'"game-{count - 1}"'.encode() not in scrape(node, "/projects")[1]:
-        time.sleep(0.5)
+    eventually(lambda: f'"game-{count - 1}"'.encode() in scrape(node, "/projects")[1], "all projects have metrics", seconds=node.patience)
     for path in ("", "/projects"):
         scrapes = sorted(scrape(node, path) for _ in range(50))
         print(f"/metrics{path}: {len(scrapes[0][1]) / 1000:.0f} kB, {scrapes[25][0] * 1000:.1f} ms, at most {scrapes[-1][0] * 1000:.1f}")
@@ -100,7 +94,7 @@ def main() -> None:
     options = parser.parse_args()
     collector = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Collector)
     threading.Thread(target=collector.serve_forever, daemon=True).start()
-    telemetry = ("--set", "telemetry=127.0.0.1:0", "--set", f"otlp=http://127.0.0.1:{collector.server_port}")
+    telemetry = ("telemetry=127.0.0.1:0", f"otlp=http://127.0.0.1:{collector.server_port}")
     with running(options.laureld, *telemetry) as node:
         scrape_projects(node, options.projects)
     with running(options.laureld) as off, running(options.laureld, *telemetry) as on:

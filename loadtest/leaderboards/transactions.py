@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Measures transactions and commands with several keys, in one shard and across shards, beside a redis-server.
 
     transactions.py LAURELD [--members 1000000]

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Measures the memory of hashes and the speed of their commands, beside a redis-server.
 
     values.py LAURELD [--hashes 100000]
@@ -9,7 +8,6 @@ Both servers listen on free ports of 127.0.0.1 only, and neither waits for its d
 import argparse
 import contextlib
 import pathlib
-import socket
 import statistics
 import subprocess
 import tempfile
@@ -17,6 +15,7 @@ import time
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from ports import free_port
 from telemetry import running
 
 PROJECTS = ("game~redis", "spread")
@@ -60,8 +59,7 @@ class Server(NamedTuple):
 
 @contextlib.contextmanager
 def redis(*options: str) -> Iterator[Server]:
-    with socket.create_server(("127.0.0.1", 0)) as free:
-        port = free.getsockname()[1]
+    port = free_port()
     command = ["redis-server", "--bind", "127.0.0.1", "--port", str(port), "--save", "", *options]
     with tempfile.TemporaryDirectory() as directory, subprocess.Popen(command, cwd=directory, stdout=subprocess.PIPE, text=True) as process:
         try:
@@ -74,11 +72,10 @@ def redis(*options: str) -> Iterator[Server]:
 
 @contextlib.contextmanager
 def laurel(laureld: str, project: str, durability: str = "relaxed") -> Iterator[Server]:
-    with running(laureld, "--durability", durability, "--set", "history=off") as node:
-        node.administer("POST", "tenants/default/projects", {"id": project, "name": "Game"})
-        key = node.administer("POST", f"projects/{project}/keys", {"name": "Key", "scopes": ["read", "write", "admin"]})["key"]
-        port = int(node.said("Laurel speaks Redis on").rsplit(":", 1)[1])
-        yield Server(node.process.pid, port, ["-a", key])
+    with running(laureld, f"durability={durability}", "history=off") as node:
+        node.administer("POST", "/tenants/default/projects", {"id": project, "name": "Game"})
+        key = node.administer("POST", f"/projects/{project}/keys", {"name": "Key", "scopes": ["read", "write", "admin"]})["key"]
+        yield Server(node.process.pid, node.port("redis"), ["-a", key])
 
 
 def main() -> None:

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Lets thousands of connections watch one leaderboard while scores come, and measures how soon everybody has seen a change.
 
     watchers.py LAURELD [--watchers 10000] [--scores 5000] [--seconds 20] [--directory /tmp/laurel-watchers]
@@ -15,17 +14,16 @@ import random
 import re
 import resource
 import select
-import shutil
 import socket
 import time
 from multiprocessing.connection import Connection
 
-from node import Node
+from benchmarks import BenchmarkNode, scratch, summary
 
 CLOCK = re.compile(rb'"user":"clock","score":(\d+)')
 
 
-def play(node: Node, rate: int, seconds: float, results: Connection) -> None:
+def play(node: BenchmarkNode, rate: int, seconds: float, results: Connection) -> None:
     """Sends scores at a rate, and in between single ones whose times count."""
     busy, single = node.connect(), node.connect()
     times: list[float] = []
@@ -47,24 +45,18 @@ def play(node: Node, rate: int, seconds: float, results: Connection) -> None:
     results.send((sent / seconds, sorted(times)))
 
 
-def players(node: Node, rate: int, seconds: float) -> tuple[multiprocessing.Process, Connection]:
+def players(node: BenchmarkNode, rate: int, seconds: float) -> tuple[multiprocessing.Process, Connection]:
     receiver, sender = multiprocessing.Pipe(duplex=False)
     process = multiprocessing.Process(target=play, args=(node, rate, seconds, sender))
     process.start()
     return process, receiver
 
 
-def summary(times: list[float]) -> str:
-    """Half of all took at most the first, 99 of 100 at most the second."""
-    half, most = (1000 * times[min(len(times) - 1, len(times) * percent // 100)] for percent in (50, 99))
-    return f"p50 {half:.1f} ms, p99 {most:.1f} ms"
-
-
-def watch(node: Node, count: int) -> dict[int, socket.socket]:
+def watch(node: BenchmarkNode, count: int) -> dict[int, socket.socket]:
     request = f"GET /v1/leaderboards/race/live HTTP/1.1\r\nHost: localhost\r\nX-Api-Key: {node.key}\r\n\r\n".encode()
     sockets = {}
     for _ in range(count):
-        connection = socket.create_connection(("127.0.0.1", node.port))
+        connection = socket.create_connection(("127.0.0.1", node.port()))
         connection.sendall(request)
         sockets[connection.fileno()] = connection
     return sockets
@@ -106,10 +98,8 @@ def main() -> None:
     options = parser.parse_args()
     hard = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
     resource.setrlimit(resource.RLIMIT_NOFILE, (hard, hard))
-    shutil.rmtree(options.directory, ignore_errors=True)
-    limits = [f"--set={name}={options.watchers + 100}" for name in ("http-connections-max", "http-streams-per-address")]
-    node = Node(options.laureld, options.directory, *limits)
-    try:
+    limits = [f"{name}={options.watchers + 100}" for name in ("http-connections-max", "http-streams-per-address")]
+    with scratch(options.directory), BenchmarkNode(options.laureld, options.directory, *limits) as node:
         definition = '{"id":"race","columns":[{"name":"points","type":"integer","operator":"latest"}]}'
         status, answer = node.request(node.connect(), "POST", "/v1/leaderboards", definition)
         assert status == 201, answer
@@ -130,9 +120,6 @@ def main() -> None:
         print(f"{options.watchers} watch: {rate:.0f} scores/s, a single one {summary(times)}")
         print(f"a change is seen after {summary(waits)}, {len(waits)} pages")
         print(f"meanwhile the server used {used:.2f} cores, and the watchers {time.process_time() / options.seconds:.2f}")
-    finally:
-        node.process.kill()
-        shutil.rmtree(options.directory, ignore_errors=True)
 
 
 if __name__ == "__main__":

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Loads a leaderboard over HTTP, stops the node, starts it again, and times the first correct rank.
 
     restart.py LAURELD [--members 10000000] [--runs 3] [--directory /tmp/laurel-restart]
@@ -11,38 +10,37 @@ import argparse
 import http.client
 import json
 import os
-import shutil
-import signal
 import statistics
-import subprocess
 import time
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+from benchmarks import scratch
+from laureld import Laureld, on_free_ports
 
 BOARD = "restart"
 
 
-def start(laureld, directory):
-    process = subprocess.Popen(
-        [laureld, "--data-dir", directory, "--http", "127.0.0.1:0"], stdout=subprocess.PIPE, text=True)
-    for line in process.stdout:
-        if line.startswith("Laurel listens on http://"):
-            return process, int(line.split("http://127.0.0.1:")[1].split(",")[0])
-    raise SystemExit("laureld did not start")
+def start(laureld: str, directory: str) -> Laureld:
+    """Doesn't wait for the node."""
+    return Laureld(Path.cwd(), *on_free_ports("http"), data=Path(directory), program=[laureld])
 
 
-def stop(process):
-    process.send_signal(signal.SIGTERM)
-    process.stdout.read()
-    process.wait(timeout=120)
+def stop(node: Laureld) -> None:
+    """A wait with a timeout, as in `Laureld.stop`, notices the end up to 50 ms late."""
+    node.process.terminate()
+    assert node.process.wait() == 0, node.output()
 
 
-def request(port, key, method, path, body=None, kind="application/json"):
+def request(port: int, key: str, method: str, path: str, body: Any = None, kind: str = "application/json") -> tuple[int, Any]:
     connection = http.client.HTTPConnection("127.0.0.1", port, timeout=600)
     connection.request(method, path, body, {"X-Api-Key": key, "Content-Type": kind})
     answer = connection.getresponse()
     return answer.status, json.loads(answer.read() or b"{}")
 
 
-def lines(members):
+def lines(members: int) -> Iterator[bytes]:
     """One upload line for each member, in pieces of about a megabyte. Scores are a fixed permutation."""
     for first in range(0, members, 10_000):
         yield "".join(
@@ -50,11 +48,25 @@ def lines(members):
             for i in range(first, min(first + 10_000, members))).encode()
 
 
-def score(i, members):
+def score(i: int, members: int) -> int:
     return i * 7_368_787 % members
 
 
-def first_rank(port, key, user):
+def upload(port: int, key: str, members: int) -> float:
+    """Returns the seconds that it took."""
+    column = {"name": "score", "type": "integer", "order": "desc", "operator": "best"}
+    status, answer = request(port, key, "POST", "/v1/leaderboards", json.dumps({"id": BOARD, "columns": [column]}))
+    assert status == 201, answer
+    data = list(lines(members))
+    begun = time.monotonic()
+    status, answer = request(port, key, "POST", "/v1/scores/bulk", iter(data), "application/x-ndjson")
+    seconds = time.monotonic() - begun
+    assert status == 200 and answer["accepted"] == members, answer
+    return seconds
+
+
+def first_rank(port: int, key: str, user: str) -> Any:
+    """Asks without a pause, since the wait is timed."""
     while True:
         try:
             status, answer = request(port, key, "GET", f"/v1/leaderboards/{BOARD}/rank/{user}")
@@ -66,7 +78,7 @@ def first_rank(port, key, user):
             raise SystemExit(f"unexpected answer {status}: {answer}")
 
 
-def read_files(directory):
+def read_files(directory: str) -> float:
     begun = time.monotonic()
     for root, _, files in os.walk(directory):
         for name in files:
@@ -76,49 +88,41 @@ def read_files(directory):
     return time.monotonic() - begun
 
 
-def main():
+def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("laureld")
     parser.add_argument("--members", type=int, default=10_000_000)
     parser.add_argument("--runs", type=int, default=3)
     parser.add_argument("--directory", default="/tmp/laurel-restart")
     options = parser.parse_args()
-    shutil.rmtree(options.directory, ignore_errors=True)
-    process, port = start(options.laureld, options.directory)
-    key = open(os.path.join(options.directory, "admin.key")).read().strip()
-    # It listens before it has recovered.
-    while request(port, key, "GET", "/readyz")[0] != 200:
-        time.sleep(0.05)
-    column = {"name": "score", "type": "integer", "order": "desc", "operator": "best"}
-    status, answer = request(port, key, "POST", "/v1/leaderboards", json.dumps({"id": BOARD, "columns": [column]}))
-    assert status == 201, answer
-    data = list(lines(options.members))
-    begun = time.monotonic()
-    status, answer = request(port, key, "POST", "/v1/scores/bulk", iter(data), "application/x-ndjson")
-    uploaded = time.monotonic() - begun
-    assert status == 200 and answer["accepted"] == options.members, answer
-    del data
     user = options.members // 3
     expected = options.members - score(user, options.members)
-    begun = time.monotonic()
-    stop(process)
-    stopped = time.monotonic() - begun
     times, reads = [], []
-    for _ in range(options.runs):
-        reads.append(read_files(os.path.join(options.directory, "checkpoints")))
-        begun = time.monotonic()
-        process, port = start(options.laureld, options.directory)
-        answer = first_rank(port, key, "player-%08d" % user)
-        times.append(time.monotonic() - begun)
-        assert answer["rank"] == expected, (answer, expected)
-        stop(process)
+    with scratch(options.directory):
+        with start(options.laureld, options.directory) as node:
+            key = node.secret("admin.key")
+            uploaded = upload(node.port(), key, options.members)
+            begun = time.monotonic()
+            stop(node)
+            stopped = time.monotonic() - begun
+        for _ in range(options.runs):
+            reads.append(read_files(os.path.join(options.directory, "checkpoints")))
+            begun = time.monotonic()
+            node = start(options.laureld, options.directory)
+            try:
+                # It listens before it has recovered, and may return a rank before it prints that it is ready.
+                answer = first_rank(node.port(), key, "player-%08d" % user)
+                times.append(time.monotonic() - begun)
+                assert answer["rank"] == expected, (answer, expected)
+                stop(node)
+            finally:
+                node.kill()
     print("| measure | members | value |")
     print("|---|---|---|")
     print(f"| upload over HTTP, durable | {options.members} | {options.members / uploaded / 1000:.0f}k scores/s |")
     print(f"| stop, with the last checkpoint | {options.members} | {stopped:.2f} s |")
     print(f"| start to first rank, warm, median of {options.runs} | {options.members} | {statistics.median(times):.2f} s |")
     print(f"| reading the checkpoint's files | {options.members} | {statistics.median(reads):.2f} s |")
-    shutil.rmtree(options.directory, ignore_errors=True)
 
 
 if __name__ == "__main__":

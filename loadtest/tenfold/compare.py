@@ -1,7 +1,6 @@
-#!/usr/bin/env python3
 """Runs a node at ten times the usual size and at a tenth of that, and compares what each unit of work costs.
 
-    PYTHONPATH=loadtest/leaderboards compare.py LAURELD [--only members,year] [--directory /tmp]
+    compare.py LAURELD [--only members,year] [--directory /tmp]
 
 Prints a Markdown table for each trial, and progress to standard error. Each run ends with kill -9 and a check of what was
 acknowledged: the exit code is 1 if anything is missing or was refused. The nodes listen on free ports of 127.0.0.1 only.

@@ -13,7 +13,7 @@ import socket
 import sys
 import time
 
-from clock import HOUR, next_new_year
+from benchmark_clock import HOUR, next_new_year
 from server import expect
 from trial import Trial
 
@@ -88,7 +88,7 @@ def play(trial: Trial, players: Players, minutes: range, start: datetime.datetim
     before = node.processor_time()
     with contextlib.ExitStack() as stack:
         count = int(stated("connections"))
-        connections = [stack.enter_context(socket.create_connection(("127.0.0.1", node.port), timeout=600)) for _ in range(count)]
+        connections = [stack.enter_context(socket.create_connection(("127.0.0.1", node.port()), timeout=600)) for _ in range(count)]
         for minute in minutes:
             if start:
                 trial.clock.advance(start + minute * MINUTE)

@@ -8,8 +8,8 @@ import datetime
 import json
 import time
 
-from clock import DAY, HOUR, next_new_year
-from node import name
+from benchmark_clock import DAY, HOUR, next_new_year
+from benchmarks import name
 from server import expect
 from trial import Trial
 

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Measures what idempotency keys cost a node. Then kills it, and checks that a sample of retries counts nothing twice.
 
 Scores go to a thousand players with the history off, so that only the keys grow.
@@ -9,27 +8,14 @@ import contextlib
 import pathlib
 import re
 import socket
-import sys
 import tempfile
 import time
-from collections.abc import Iterator
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "leaderboards"))
 from server import Server, expect
 
 MEMORY_BYTES_MAX = 64e6
 KEY_COUNT = 10_000_000
 STEP = 10_000
-
-
-@contextlib.contextmanager
-def running(laureld: str, directory: str) -> Iterator[Server]:
-    node = Server(laureld, pathlib.Path(directory), [], {})
-    try:
-        yield node
-    finally:
-        node.process.kill()
-        node.process.wait()
 
 
 def send(node: Server, numbers: range, options: argparse.Namespace) -> float:
@@ -45,7 +31,7 @@ def send(node: Server, numbers: range, options: argparse.Namespace) -> float:
 
     before = node.processor_time()
     with contextlib.ExitStack() as stack:
-        connections = [stack.enter_context(socket.create_connection(("127.0.0.1", node.port))) for _ in range(128)]
+        connections = [stack.enter_context(socket.create_connection(("127.0.0.1", node.port()))) for _ in range(128)]
         for start in range(0, len(numbers), STEP):
             node.send([request(number) for number in numbers[start : start + STEP]], connections)
     return (node.processor_time() - before) / len(numbers) * 1e6
@@ -74,14 +60,14 @@ def main() -> None:
         parser.error("it takes at least 10 keys, one score and one leaderboard")
     boards = [f"xp-{number}" for number in range(options.boards)]
     with tempfile.TemporaryDirectory(prefix="laurel-keys-") as directory:
-        with running(options.laureld, directory) as node:
+        with Server(options.laureld, pathlib.Path(directory)) as node:
             node.keep_history("none")
             for board in boards:
                 node.api.ask("/v1/leaderboards", "POST", {"id": board, "columns": [{"name": "xp", "type": "integer", "operator": "sum"}]})
             for half in range(2):
                 numbers = range(options.keys * half // 2, options.keys * (half + 1) // 2)
                 report(node, f"{numbers.stop:,} keys", send(node, numbers, options))
-        with running(options.laureld, directory) as node:
+        with Server(options.laureld, pathlib.Path(directory)) as node:
             memory = report(node, "retries after kill -9", send(node, range(0, options.keys, options.keys // 2000 | 1), options))
             total = sum(entry["score"] for board in boards for entry in node.api.ask(f"/v1/leaderboards/{board}/top?limit=1000")["entries"])
             expect("the sum of all scores", total, options.keys * options.batch)

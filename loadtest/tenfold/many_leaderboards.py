@@ -3,8 +3,8 @@
 import random
 import time
 
-from clock import DAY, next_new_year
-from node import name
+from benchmark_clock import DAY, next_new_year
+from benchmarks import name
 from server import expect
 from trial import Trial
 

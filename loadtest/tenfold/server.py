@@ -3,16 +3,17 @@
 import concurrent.futures
 import http.client
 import json
-import os
+import math
 import pathlib
 import socket
 import threading
 import time
-import unittest.mock
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from typing import Any, TypeVar
+from typing import Any, Self, TypeVar
 
-from node import Node
+from benchmarks import BenchmarkNode
+from laureld import on_free_ports
+from waiting import eventually
 
 PIPELINE_LENGTH = 32
 THREAD_COUNT = 16
@@ -76,18 +77,20 @@ class Listener:
             page_path = f"{path}&cursor={page['next']}"
 
 
-class Server(Node):
+class Server(BenchmarkNode):
     """Its listeners are `api`, `admin`, `dashboard` and `metrics`."""
 
-    def __init__(self, laureld: str, directory: pathlib.Path, settings: Sequence[str], environment: Mapping[str, str]) -> None:
-        options = [word for setting in ["telemetry=127.0.0.1:0", "log-level=warning", *settings] for word in ("--set", setting)]
-        with unittest.mock.patch.dict(os.environ, environment):
-            super().__init__(laureld, str(directory), "--admin", "127.0.0.1:0", *options)
-        admin = self.said("Laurel is administered on").split()[-1]
-        self.api = Listener(f"http://127.0.0.1:{self.port}", {"X-Api-Key": self.key})
-        self.admin = Listener(admin, {"Authorization": f"Bearer {(directory / 'operator.key').read_text().strip()}"})
-        self.metrics = Listener(self.said("Metrics are at").split()[-1], {})
+    def __init__(self, laureld: str, data: pathlib.Path, *settings: str, environment: Mapping[str, str] | None = None) -> None:
+        super().__init__(laureld, data, *on_free_ports("admin", "telemetry"), "log-level=warning", *settings, environment=environment)
+
+    def __enter__(self) -> Self:
+        super().__enter__()
+        api, admin, metrics = (f"http://127.0.0.1:{self.port(listener)}" for listener in ("http", "admin", "telemetry"))
+        self.api = Listener(api, {"X-Api-Key": self.key})
+        self.admin = Listener(admin, {"Authorization": f"Bearer {self.secret('operator.key')}"})
+        self.metrics = Listener(metrics, {})
         self.dashboard = Listener(admin, {})
+        return self
 
     def sign_in(self) -> None:
         link = self.admin.fetch("/enter", "POST").decode()
@@ -99,7 +102,7 @@ class Server(Node):
 
     def disk_bytes(self, pattern: str = "**/*") -> int:
         total = 0
-        for path in pathlib.Path(self.directory).glob(pattern):
+        for path in self.data.glob(pattern):
             try:
                 total += path.stat().st_blocks * 512
             except FileNotFoundError:
@@ -107,8 +110,8 @@ class Server(Node):
         return total
 
     def await_history(self) -> None:
-        while self.admin.ask("/admin/v1/feed")["waiting_bytes"]:
-            time.sleep(0.2)
+        # The polls count towards the node's processor time.
+        eventually(lambda: not self.admin.ask("/admin/v1/feed")["waiting_bytes"], seconds=math.inf, steady=True, costly=True)
         expect("gaps in the history", self.admin.ask("/admin/v1/feed")["gaps"], [])
 
     def keep_history(self, events: str) -> None:

@@ -11,7 +11,7 @@ import sys
 import time
 from collections.abc import Callable, Iterator
 
-from clock import Clock
+from benchmark_clock import Clock
 from figures import Figure
 from server import Listener, Server, WrongAnswerError
 
@@ -38,6 +38,7 @@ class Trial:
         self.settings: list[str] = []
         self.environment: dict[str, str] = {}
         self.empty_bytes = 0
+        self.nodes = contextlib.ExitStack()
 
     def begin(self, *settings: str, at: datetime.datetime | None = None) -> None:
         """Starts the node. With `at` it has a `clock`."""
@@ -50,12 +51,11 @@ class Trial:
         self.empty_bytes = self.node.resident()
 
     def start(self) -> None:
-        self.node = Server(self.options.laureld, self.directory / "node", self.settings, self.environment)
+        self.node = self.nodes.enter_context(
+            Server(self.options.laureld, self.directory / "node", *self.settings, environment=self.environment))
 
     def kill(self) -> None:
-        if hasattr(self, "node"):
-            self.node.process.kill()
-            self.node.process.wait()
+        self.nodes.close()
 
     def note(self, what: str, value: float, unit: str) -> None:
         self.figures[what] = Figure(value, unit)
@@ -123,7 +123,7 @@ class Trial:
         self.node.stop()
         self.note_each("stop", ended_processor_time() - before)
         before = ended_processor_time()
-        command = [self.options.laureld, "backup", self.directory / "backup", "--data-dir", self.node.directory]
+        command = [self.options.laureld, "backup", self.directory / "backup", "--data-dir", self.node.data]
         subprocess.run(command, check=True, capture_output=True)
         self.note_each("backup", ended_processor_time() - before)
         shutil.rmtree(self.directory / "backup")

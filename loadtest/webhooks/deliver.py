@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Measures how many events a second a webhook delivers, and whether an endpoint that never answers delays another one.
 
     deliver.py LAURELD [--events 30000] [--seconds 20] [--handshakes] [--directory /tmp/laurel-webhooks]
@@ -8,23 +7,19 @@ The receivers are processes on the same machine. The node, and all that it sends
 
 import argparse
 import asyncio
-import http.client
+import contextlib
 import json
 import multiprocessing
-import pathlib
 import re
-import shutil
 import ssl
 import subprocess
-import sys
 import time
 from multiprocessing.connection import Connection
 from typing import Any
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "leaderboards"))
-from node import Node
-from watchers import summary
+from benchmarks import BenchmarkNode, scratch, summary
 
+ENDPOINTS = "/projects/default/endpoints"
 ID = re.compile(rb"webhook-id: (\S+)", re.IGNORECASE)
 LENGTH = re.compile(rb"content-length: (\d+)", re.IGNORECASE)
 SCORE = re.compile(rb'"score":(\d+)')
@@ -80,31 +75,14 @@ def receiver(hangs: bool = False, identity: str | None = None) -> tuple[multipro
     return process, ours, ours.recv()
 
 
-class Office:
-    """The admin API of a node."""
-
-    def __init__(self, node: Node, directory: str) -> None:
-        self.address = node.said("Laurel is administered on ").split("http://")[1]
-        self.token = pathlib.Path(directory, "operator.key").read_text().strip()
-
-    def ask(self, path: str, body: Any) -> Any:
-        client = http.client.HTTPConnection(self.address, timeout=60)
-        headers = {"Authorization": f"Bearer {self.token}", "Content-Type": "application/json"}
-        client.request("POST", f"/admin/v1/projects/default/endpoints{path}", json.dumps(body), headers)
-        answer = client.getresponse()
-        text = answer.read()
-        assert answer.status < 300, text
-        return json.loads(text)
-
-
-def lead(node: Node, scores: range, boards: int) -> None:
+def lead(node: BenchmarkNode, scores: range, boards: int) -> None:
     """Each score brings another leader."""
     lines = "".join(f'{{"leaderboard":"board{score % boards}","user":"user{score % (2 * boards)}","score":{score}}}\n' for score in scores)
     status, answer = node.request(node.connect(), "POST", "/v1/scores/bulk", lines, "application/x-ndjson")
     assert status == 200 and answer["accepted"] == len(scores), answer
 
 
-def delays(node: Node, taken: Connection, seconds: float, boards: int) -> list[float]:
+def delays(node: BenchmarkNode, taken: Connection, seconds: float, boards: int) -> list[float]:
     """From before a score is sent until its event came, with fifty a second."""
     taken.send("take")
     taken.recv()
@@ -132,15 +110,13 @@ def main() -> None:
     parser.add_argument("--directory", default="/tmp/laurel-webhooks")
     parser.add_argument("--handshakes", action="store_true", help="use TLS, and a new connection for each event")
     options = parser.parse_args()
-    shutil.rmtree(options.directory, ignore_errors=True)
-    pathlib.Path(options.directory).mkdir(parents=True)
-    data, identity = f"{options.directory}/data", f"{options.directory}/receiver"
-    certificate = "openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=receiver -addext subjectAltName=IP:127.0.0.1"
-    subprocess.run([*certificate.split(), "-out", f"{identity}.crt", "-keyout", f"{identity}.key"], check=True, capture_output=True)
-    settings = ["admin=127.0.0.1:0", "webhook-allow=127.0.0.1", f"outbound-authority={identity}.crt"]
-    node = Node(options.laureld, data, *(f"--set={setting}" for setting in settings))
-    try:
-        office = Office(node, data)
+    with contextlib.ExitStack() as stack:
+        directory = stack.enter_context(scratch(options.directory))
+        identity = f"{directory}/receiver"
+        certificate = "openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=receiver -addext subjectAltName=IP:127.0.0.1"
+        subprocess.run([*certificate.split(), "-out", f"{identity}.crt", "-keyout", f"{identity}.key"], check=True, capture_output=True)
+        settings = ["admin=127.0.0.1:0", "webhook-allow=127.0.0.1", f"outbound-authority={identity}.crt"]
+        node = stack.enter_context(BenchmarkNode(options.laureld, directory / "data", *settings))
         boards = 100
         for board in range(boards):
             definition = {"id": f"board{board}", "columns": [{"name": "points", "type": "integer"}]}
@@ -149,11 +125,11 @@ def main() -> None:
         _, taken, port = receiver(identity=identity if options.handshakes else None)
         scheme = "https" if options.handshakes else "http"
         types = {"types": ["leader.changed"]}
-        endpoint = office.ask("", {"url": f"{scheme}://127.0.0.1:{port}/", **types})["id"]
-        office.ask(f"/{endpoint}/pause", {})
+        endpoint = node.administer("POST", ENDPOINTS, {"url": f"{scheme}://127.0.0.1:{port}/", **types})["id"]
+        node.administer("POST", f"{ENDPOINTS}/{endpoint}/pause", {})
         lead(node, range(1, options.events + 1), boards)
         time.sleep(5)
-        office.ask(f"/{endpoint}/resume", {})
+        node.administer("POST", f"{ENDPOINTS}/{endpoint}/resume", {})
         came: list[tuple[bytes, int, float]] = []
         used = node.processor_time()
         while len(came) < options.events:
@@ -166,11 +142,8 @@ def main() -> None:
         print(f"{len(came)} events, {rate:.0f} a second, {1e6 * used / len(came):.0f} µs of the server's processor time each")
         print(f"alone, an event comes after {summary(delays(node, taken, options.seconds, boards))}")
         _, _, hanging = receiver(hangs=True)
-        office.ask("", {"url": f"http://127.0.0.1:{hanging}/", **types})
+        node.administer("POST", ENDPOINTS, {"url": f"http://127.0.0.1:{hanging}/", **types})
         print(f"beside an endpoint that hangs, after {summary(delays(node, taken, options.seconds, boards))}")
-    finally:
-        node.process.kill()
-        shutil.rmtree(options.directory, ignore_errors=True)
 
 
 if __name__ == "__main__":

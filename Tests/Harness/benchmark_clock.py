@@ -1,10 +1,12 @@
-"""A calendar for a whole node that can be moved ahead. `clock.c` is the node's half."""
+"""A calendar for a whole node that can be moved ahead. loadtest/tenfold/clock.c is the node's half."""
 
 import datetime
 import mmap
 import pathlib
 import subprocess
 import time
+
+from laureld import REPOSITORY
 
 HOUR = datetime.timedelta(hours=1)
 DAY = datetime.timedelta(days=1)
@@ -15,7 +17,7 @@ class Clock:
 
     def __init__(self, directory: pathlib.Path, start: datetime.datetime | None) -> None:
         library, seconds = directory / "clock.so", directory / "clock"
-        subprocess.run(["cc", "-O2", "-shared", "-fPIC", "-o", library, pathlib.Path(__file__).with_suffix(".c")], check=True)
+        subprocess.run(["cc", "-O2", "-shared", "-fPIC", "-o", library, REPOSITORY / "loadtest/tenfold/clock.c"], check=True)
         seconds.write_bytes(bytes(8))
         with seconds.open("r+b") as file:
             self.seconds_ahead = memoryview(mmap.mmap(file.fileno(), 8)).cast("q")

@@ -1,4 +1,4 @@
-"""A node with many leaderboards, for the programs in this folder."""
+"""What the benchmarks in loadtest share: a node that can be measured and filled with many leaderboards."""
 
 import concurrent.futures
 import contextlib
@@ -6,50 +6,39 @@ import http.client
 import itertools
 import json
 import os
-import signal
+import shutil
 import socket
-import subprocess
-import threading
+import sys
 import time
-from collections.abc import Sequence
-from typing import Any
+from collections.abc import Iterator, Mapping, Sequence
+from pathlib import Path
+from typing import Any, Self
+
+from laureld import Laureld, on_free_ports
 
 
-class Node:
-    """Runs laureld on free ports of 127.0.0.1."""
+class BenchmarkNode(Laureld):
+    """Serves HTTP and the Redis protocol on free ports. `environment` adds to that of this process."""
 
-    def __init__(self, laureld: str, directory: str, *options: str) -> None:
-        self.process = subprocess.Popen(
-            [laureld, "--data-dir", directory, "--http", "127.0.0.1:0", "--redis", "127.0.0.1:0", *options],
-            stdout=subprocess.PIPE,
-            text=True,
-        )
-        self.lines: list[str] = []
-        # Whatever it says must not fill the pipe.
-        threading.Thread(target=self.listen, daemon=True).start()
-        self.port = int(self.said("Laurel listens on http://").split("http://127.0.0.1:")[1].split(",")[0])
-        with open(os.path.join(directory, "admin.key")) as file:
-            self.key = file.read().strip()
-        self.directory = directory
+    patience = 1800
+
+    def __init__(self, program: str, data: str | Path, *settings: str, environment: Mapping[str, str] | None = None) -> None:
+        super().__init__(Path.cwd(), *on_free_ports("http", "redis"), *settings, data=Path(data), program=[program],
+                         environment={**os.environ, **(environment or {})})
         self.scores = itertools.count(1)
-        while self.request(self.connect(), "GET", "/readyz")[0] != 200:
-            time.sleep(0.1)
 
-    def listen(self) -> None:
-        assert self.process.stdout is not None
-        for line in self.process.stdout:
-            self.lines.append(line.strip())
+    def __enter__(self) -> Self:
+        super().__enter__()
+        self.key = self.secret("admin.key")
+        return self
 
-    def said(self, words: str) -> str:
-        """The line that begins with these words, once it is there."""
-        while not (found := [line for line in self.lines if line.startswith(words)]):
-            if self.process.poll() is not None:
-                raise SystemExit("laureld has ended")
-            time.sleep(0.01)
-        return found[0]
+    def __exit__(self, *_: object) -> None:
+        super().__exit__()
+        # The node's log may explain a figure or a failure.
+        sys.stderr.write(self.unread())
 
     def connect(self) -> http.client.HTTPConnection:
-        return http.client.HTTPConnection("127.0.0.1", self.port, timeout=1800)
+        return http.client.HTTPConnection("127.0.0.1", self.port(), timeout=self.patience)
 
     def request(
         self, connection: http.client.HTTPConnection, method: str, path: str, body: Any = None, kind: str = "application/json"
@@ -57,18 +46,6 @@ class Node:
         connection.request(method, path, body, {"X-Api-Key": self.key, "Content-Type": kind})
         answer = connection.getresponse()
         return answer.status, json.loads(answer.read() or b"{}")
-
-    def administer(self, method: str, path: str, body: Any = None) -> Any:
-        """A request to the admin API, which must be on and must succeed."""
-        with open(os.path.join(self.directory, "operator.key")) as file:
-            headers = {"Authorization": f"Bearer {file.read().strip()}", "Content-Type": "application/json"}
-        port = int(self.said("Laurel is administered on").rsplit(":", 1)[1])
-        with contextlib.closing(http.client.HTTPConnection("127.0.0.1", port, timeout=600)) as connection:
-            connection.request(method, f"/admin/v1/{path}", None if body is None else json.dumps(body), headers)
-            answer = connection.getresponse()
-            document = json.loads(answer.read())
-        assert answer.status < 300, document
-        return document
 
     def resident(self) -> int:
         with open(f"/proc/{self.process.pid}/status") as file:
@@ -83,17 +60,11 @@ class Node:
             fields = file.read().rsplit(")", 1)[1].split()
         return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
 
-    def stop(self) -> float:
-        begun = time.monotonic()
-        self.process.send_signal(signal.SIGTERM)
-        self.process.wait(timeout=1800)
-        return time.monotonic() - begun
-
     def create(self, numbers: Sequence[int], definition: dict[str, Any], connections: int = 8, window: int = 200) -> None:
         """Creates leaderboards over a few connections, each of which has as many requests under way as `window`."""
 
         def work(numbers: Sequence[int]) -> None:
-            with socket.create_connection(("127.0.0.1", self.port)) as connection:
+            with socket.create_connection(("127.0.0.1", self.port())) as connection:
                 for start in range(0, len(numbers), window):
                     some = numbers[start : start + window]
                     requests = []
@@ -135,3 +106,20 @@ class Node:
 
 def name(number: int) -> str:
     return f"board-{number:07d}"
+
+
+def summary(times: list[float]) -> str:
+    """The p50 and the p99 of sorted times in seconds."""
+    half, most = (1000 * times[min(len(times) - 1, len(times) * percent // 100)] for percent in (50, 99))
+    return f"p50 {half:.1f} ms, p99 {most:.1f} ms"
+
+
+@contextlib.contextmanager
+def scratch(directory: str | Path) -> Iterator[Path]:
+    """Empties or creates the directory, and removes it after the block."""
+    shutil.rmtree(directory, ignore_errors=True)
+    os.makedirs(directory, exist_ok=True)
+    try:
+        yield Path(directory).resolve()
+    finally:
+        shutil.rmtree(directory, ignore_errors=True)

@@ -108,7 +108,7 @@ test-godot: programs ## Test the Godot add-on in headless Godot, from Debian sid
 test-deploy: package image chart sdks ## Install, run, upgrade and remove all of that (root; PREVIOUS=laureld_0.2.0_amd64.deb)
 	.ci/install $(deploy_packages)
 	.ci/install-nats
-	.ci/contain 3600 /usr/bin/python3 -B -m unittest discover --verbose --start-directory Tests/Deployment $(ARGS)
+	.ci/contain 3600 $(python) -m unittest discover --verbose --start-directory Tests/Deployment $(ARGS)
 
 settings: programs ## Renew the generated parts of docs/reference/configuration.md
 	page=$$(.build-release/release/laureld settings --page docs/reference/configuration.md) && echo "$$page" >docs/reference/configuration.md

@@ -11,7 +11,8 @@ import subprocess
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from support import DIST, REPOSITORY, VERSION, Case, eventually, quickstart, run
+from laureld import Laureld
+from support import DIST, REPOSITORY, VERSION, Case, quickstart, retried, run
 
 
 @dataclass
@@ -63,8 +64,12 @@ class ImageCase(Case):
     def launch(self, container: Container) -> None:
         if container.is_nats and not (self.root / "nats-server").exists():
             shutil.copy(REPOSITORY / ".build-nats/nats-server", self.root)
-        program = ["/nats-server"] if container.is_nats else self.image["Entrypoint"]
-        container.process = self.start(container.name, *self.confined(container, program + container.arguments))
+        command = self.confined(container, (["/nats-server"] if container.is_nats else self.image["Entrypoint"]) + container.arguments)
+        if container.is_nats:
+            container.process = self.start(container.name, *command)
+        else:
+            container.process = Laureld(Path.cwd(), program=command, log=self.folder / f"{container.name}.log").process
+            self.addCleanup(self.stop, container.process)
 
     def end(self, container: Container) -> int:
         assert container.process
@@ -83,7 +88,7 @@ class ImageCase(Case):
             return "".join(self.inside(each, *self.image["Healthcheck"]["Test"][1:]) for each in containers if not each.is_nats)
 
         try:
-            eventually(check)
+            retried(check)
         except AssertionError as error:
             error.add_note("\n".join(self.log(each.name)[-600:] for each in containers))
             raise
@@ -93,7 +98,7 @@ class ImageCase(Case):
         shutil.chown(data, "postgres")
         run(programs / "initdb", "--no-sync", "--username=laurel", "--encoding=UTF8", data, user="postgres", cwd=data)
         self.start("postgres", programs / "postgres", "-F", "-D", data, "-k", data, *options, user="postgres", cwd=data)
-        eventually(lambda: run(programs / "createdb", "--host=127.0.0.1", "--username=laurel", "laurel"))
+        retried(lambda: run(programs / "createdb", "--host=127.0.0.1", "--username=laurel", "laurel"))
         self.resolve("postgres", "127.0.0.1")
 
     def shell(self, node: Container, script: str) -> str:
@@ -112,4 +117,4 @@ class ImageCase(Case):
             assert sum(bool(each["owned"]) for each in status["nodes"]) == count and not status["moves"], status
             return ""
 
-        eventually(check)
+        retried(check)

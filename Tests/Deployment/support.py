@@ -5,13 +5,13 @@ import re
 import shutil
 import subprocess
 import tempfile
-import time
 import unittest
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
 import yaml
+from waiting import eventually
 
 REPOSITORY = Path(__file__).resolve().parents[2]
 DIST = REPOSITORY / "dist"
@@ -30,15 +30,18 @@ def run(*command: str | Path, **options: Any) -> str:
     return str(done.stdout)
 
 
-def eventually(attempt: Callable[[], str]) -> str:
-    deadline = time.monotonic() + 180
-    while True:
+def retried(attempt: Callable[[], str]) -> str:
+    """The output of the first attempt in which no assertion fails."""
+    failures: list[AssertionError] = []
+
+    def outputs() -> list[str]:
         try:
-            return attempt()
-        except AssertionError:
-            if time.monotonic() > deadline:
-                raise
-        time.sleep(0.3)
+            return [attempt()]
+        except AssertionError as error:
+            failures.append(error)
+            return []
+
+    return str(eventually(outputs, lambda: str(failures[-1]), seconds=180, steady=True, costly=True)[0])
 
 
 def quickstart(shell: Callable[[str], str], *, only_last: bool = False) -> None:

@@ -3,8 +3,8 @@
 import shutil
 from pathlib import Path
 
-from support import REPOSITORY, eventually, run
-from test_package import TARBALL, Machine
+from machine import TARBALL, Machine
+from support import REPOSITORY, retried, run
 
 DEPLOY = "SSH='ssh -l admin' /cluster-config/deploy"
 PACKAGES = ("openssh-server", "openssl", "sudo")
@@ -34,7 +34,7 @@ class Cluster(Machine):
         run(programs / "initdb", "--no-sync", "--username=laurel", "--encoding=UTF8", data, user="postgres", cwd=data)
         inside = ["nsenter", "--net", "--target", self.init, "setpriv", "--reuid=postgres"]
         self.start("postgres", *inside, programs / "postgres", "-D", data, "-k", data, cwd=data)
-        eventually(lambda: run(programs / "pg_isready", "--host", data))
+        retried(lambda: run(programs / "pg_isready", "--host", data))
         self.addCleanup(self.shell, "systemctl stop laurel 'node-*'")
 
     def others(self, unit: str, command: str) -> None:
@@ -51,7 +51,7 @@ class Cluster(Machine):
         self.others("nats", "nats-server -c /etc/laurel/nats.conf")
         self.assertIn("standalone node was stopped", self.shell(f"{DEPLOY} --create-log 127.0.0.1"))
         self.others("node", "laureld --config /etc/laurel/laurel.yaml --admin off")
-        eventually(lambda: self.shell("ssh admin@127.0.0.1 sudo laurel doctor; laurel doctor | grep 'Live nodes: 3'"))
+        retried(lambda: self.shell("ssh admin@127.0.0.1 sudo laurel doctor; laurel doctor | grep 'Live nodes: 3'"))
         self.quickstart("/usr/local")
 
         processes = "systemctl show --value --property MainPID laurel laurel-nats"

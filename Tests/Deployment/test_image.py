@@ -6,7 +6,7 @@ import shutil
 from pathlib import Path
 
 from containers import Container, ImageCase
-from support import DIST, REPOSITORY, TOOLS, VERSION, eventually, quickstart, run
+from support import DIST, REPOSITORY, TOOLS, VERSION, quickstart, retried, run
 
 
 class Image(ImageCase):
@@ -47,7 +47,7 @@ class Image(ImageCase):
         settings.write_text(f"daemon off; pid {self.folder}/pid; error_log stderr; events {{}} http {{ access_log off;\n{site} }}")
         self.start("nginx", "nginx", "-c", settings)
         curl = ["curl", "-sf", "--cacert", str(certificate), "--connect-to", "::127.0.0.1:"]
-        eventually(lambda: run(*curl, "https://scores.example/readyz"))
+        retried(lambda: run(*curl, "https://scores.example/readyz"))
         prelude = f'curl() {{ command {" ".join(curl)} "$@"; }}\n'
         quickstart(lambda script: self.shell(node, prelude + script.replace("http://127.0.0.1:8080", "https://scores.example")))
         # The import bypasses nginx. This upload exceeds its default body limit of 1 MiB.
@@ -116,4 +116,4 @@ class Compose(ImageCase):
             assert "LRL-compose-0 does not exist" in self.log(node.name).splitlines()[-1], self.log(node.name)[-500:]
             return ""
 
-        eventually(refusal)
+        retried(refusal)

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import yaml
 from chart import VALUES, rendered
-from support import CHART, DIST, REPOSITORY, TOOLS, VERSION, Case, Document, eventually, run
+from support import CHART, DIST, REPOSITORY, TOOLS, VERSION, Case, Document, retried, run
 
 
 class Kubernetes(Case):
@@ -28,7 +28,7 @@ class Kubernetes(Case):
         self.tool("kubectl", "config", "set-credentials", "test", "--token=test")
         self.tool("kubectl", "config", "set-context", "test", "--cluster=test", "--user=test")
         self.tool("kubectl", "config", "use-context", "test")
-        eventually(lambda: self.tool("kubectl", "get", "--raw=/readyz"))
+        retried(lambda: self.tool("kubectl", "get", "--raw=/readyz"))
 
     def add_operator(self) -> None:
         # The operator's own schemas aren't here, so these two kinds are stored unchecked.
@@ -152,6 +152,6 @@ class Kubernetes(Case):
             for number in range(each["spec"]["replicas"]):
                 pod["metadata"]["name"] = f"{each['metadata']['name']}-{number}"
                 self.tool("kubectl", "create", "--filename=-", document=pod)
-        self.assertEqual(eventually(lambda: zones("node", settled=False) + zones("nats", settled=False)), "-ab-ab")
+        self.assertEqual(retried(lambda: zones("node", settled=False) + zones("nats", settled=False)), "-ab-ab")
         self.add_machine("c1", zone="c")
-        self.assertEqual(eventually(lambda: zones("node", settled=True) + zones("nats", settled=True)), "abcabc")
+        self.assertEqual(retried(lambda: zones("node", settled=True) + zones("nats", settled=True)), "abcabc")

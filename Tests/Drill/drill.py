@@ -16,7 +16,8 @@ from typing import Any
 from laureld import PROGRAMS, SMALL_SEGMENTS, Laureld
 from ports import free_port
 from shared_cluster import SharedCluster
-from watching import Prometheus, until
+from waiting import eventually
+from watching import Prometheus
 
 WINDOWS = {"2m": 5, "5m": 6, "30m": 7, "1h": 10, "2h": 8, "6h": 11, "1d": 12, "3d": 13}
 
@@ -139,7 +140,7 @@ class Drill:
             print(f"firing: {' '.join(sorted(firing))}", *problems, sep="\ndoctor: ", flush=True)
             return True
 
-        self.until(f"{alerts} fire, and doctor reports {patterns}", is_reported)
+        self.wait(is_reported, f"{alerts} fire, and doctor reports {patterns}")
         self.played |= set(alerts)
 
     def settle(self) -> None:
@@ -148,15 +149,14 @@ class Drill:
         ignored = {"ScoresSlow", "ScoresOftenSlow", "CheckpointOld"} - self.played
         alerts, check = f"Laurel({'|'.join(ignored)})", "latency" if "ScoresSlow" in ignored else ""
         calm = f'sum(laurel_ready) == {len(self.targets)} unless on () ALERTS{{alertname!~"{alerts}"}}'
-        self.until("no alert fires, and doctor succeeds",
-                   lambda: self.prometheus.ask(calm) and all(problem.split()[0] == check for problem in self.problems()))
+        self.wait(lambda: self.prometheus.ask(calm) and all(problem.split()[0] == check for problem in self.problems()),
+                  "no alert fires, and doctor succeeds")
         print("no alert fires, and doctor succeeds", flush=True)
 
-    def until(self, what: str, condition: Callable[[], object]) -> None:
-        try:
-            until(what, condition, self.patience)
-        except SystemExit as error:
-            raise AssertionError(f"{error}\nfiring: {sorted(self.firing())}\ndoctor: {self.problems()}") from None
+    def wait(self, condition: Callable[[], object], what: str) -> None:
+        """A failure shows what an operator would see."""
+        eventually(condition, lambda: f"{what}\nfiring: {sorted(self.firing())}\ndoctor: {self.problems()}",
+                   seconds=self.patience, steady=True, costly=True)
 
     def run(self, *arguments: str) -> subprocess.CompletedProcess[str]:
         return subprocess.run([PROGRAMS / "laurel", *arguments, *self.access], capture_output=True, text=True, check=False, timeout=300)

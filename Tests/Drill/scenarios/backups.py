@@ -10,7 +10,7 @@ def start_other(drill: Drill, location: Path) -> Laureld:
     """A node that Prometheus doesn't watch, once it has a backup."""
     node = drill.stack.enter_context(Laureld(
         drill.directory, "shards=2", SMALL_SEGMENTS, *on_free_ports("http", "admin"), f"backup={location}", data=Path("other")))
-    drill.until("the other node has a backup", lambda: node.administer("GET", "/backup/status")["state"] == "ok")
+    drill.wait(lambda: node.administer("GET", "/backup/status")["state"] == "ok", "the other node has a backup")
     return node
 
 

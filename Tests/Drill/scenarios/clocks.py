@@ -36,7 +36,7 @@ def jump(drill: Drill) -> None:
 def data_ahead(drill: Drill) -> None:
     backup, clock = drill.directory / "backup", MovableClock(drill.directory)
     node = drill.start_node(f"backup={backup}")
-    drill.until("the backup has begun", lambda: node.administer("GET", "/backup/status").get("complete_until"))
+    drill.wait(lambda: node.administer("GET", "/backup/status").get("complete_until"), "the backup has begun")
     before = datetime.now(UTC).isoformat(timespec="milliseconds").replace("+00:00", "Z")
     post(drill.listeners["http"], node.secret("admin.key"), "leaderboards", {"id": "race"})
     node.stop()

@@ -35,10 +35,10 @@ def changed(drill: Drill) -> None:
     def has_event() -> bool:
         return "score.changed" in drill.laurel("feed tail default --once --since 2020-01-01T00:00:00Z")
 
-    drill.until("the history has the score", has_event)
+    drill.wait(has_event, "the history has the score")
     drill.laurel("tenants create --name Studio", check=True)
     for template, cause in (("template0", "is empty"), ("other", "another installation"), ("older", "has lost")):
         replace(template)
         drill.expect("DatabaseChanged", doctor=[f"^control .*{cause}", f"^history .*{cause}"])
-    drill.until("the history has the score again", has_event)
+    drill.wait(has_event, "the history has the score again")
     drill.laurel("databases accept-loss", check=True)

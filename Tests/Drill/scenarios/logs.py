@@ -77,7 +77,7 @@ def foreign_streams(drill: Drill) -> None:
         "cluster-log-create": "true", "control": f"sqlite:{drill.directory}/other.sqlite", "history": "off", "backup": "off"}
     cluster.restart("node-3")
     mark = data / "shards.mark"
-    drill.until("it has claimed all shards", lambda: mark.exists() and len(mark.read_text().splitlines()) > cluster.options.shards)
+    drill.wait(lambda: mark.exists() and len(mark.read_text().splitlines()) > cluster.options.shards, "it has claimed all shards")
     cluster.kill("node-3")
     shutil.rmtree(data)
     kept.rename(data)

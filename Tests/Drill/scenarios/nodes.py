@@ -28,7 +28,7 @@ def old_certificate(drill: Drill) -> None:
     drill.cluster.certify(days=3)
     drill.expect("CertificateEnds", doctor="^certificates .*cluster-certificate expires in [23] days")
     drill.cluster.certify(days=90)
-    drill.until("the node has read it", lambda: drill.cluster.has_logged("node-1", "use the certificate now in"))
+    drill.wait(lambda: drill.cluster.has_logged("node-1", "use the certificate now in"), "the node has read it")
 
 
 @on_shared_cluster
@@ -52,7 +52,7 @@ def stuck_node(drill: Drill) -> None:
     node = drill.start_node("stuck-seconds=2", environment={"LD_PRELOAD": str(library)})
     (drill.directory / "block-task").touch()
     node.line("has been stuck")
-    drill.until("Prometheus sees it", lambda: drill.prometheus.ask("laurel_stuck_threads > 0"))
+    drill.wait(lambda: drill.prometheus.ask("laurel_stuck_threads > 0"), "Prometheus sees it")
     drill.expect("Down", doctor="^node .*is stuck")
     node.kill()
     drill.start_node()

@@ -60,7 +60,7 @@ def abandoned_consumer(drill: Drill) -> None:
     body = json.dumps({"stream_name": "LRL-local-0", "config": {"durable_name": "rows", "ack_policy": "explicit", "deliver_policy": "all"}})
     with socket.create_connection(("127.0.0.1", drill.cluster.state["nats"][0])) as nats:
         nats.sendall(f"CONNECT {login}\r\nPUB $JS.API.CONSUMER.CREATE.LRL-local-0.rows _INBOX.drill {len(body)}\r\n{body}\r\n".encode())
-        drill.until("the consumer exists", lambda: "rows" in drill.run("log", "consumers").stdout)
+        drill.wait(lambda: "rows" in drill.run("log", "consumers").stdout, "the consumer exists")
     fill_log(drill)
     drill.expect("LogFull", doctor="^cluster log .*consumer rows")
     drill.laurel("log consumers remove rows --yes", check=True)
@@ -80,7 +80,7 @@ def dead_postgres(drill: Drill) -> None:
 @on_shared_cluster
 def lost_backup(drill: Drill) -> None:
     backup = drill.directory / "backup"
-    drill.until("every node reports the backup", lambda: drill.prometheus.ask('sum(laurel_backup_state{state="ok"}) == 3'))
+    drill.wait(lambda: drill.prometheus.ask('sum(laurel_backup_state{state="ok"}) == 3'), "every node reports the backup")
     moved = backup.rename(backup.with_suffix(".moved"))
     backup.touch()
     drill.expect("BackupOld", "BackupFailing", doctor="(?i)^backup .*not a directory")

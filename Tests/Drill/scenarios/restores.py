@@ -35,5 +35,5 @@ def lost_postgres(drill: Drill) -> None:
         events = json.loads(get(f"events?limit=1000&type=score.changed&leaderboard={board}"))["events"]
         return bool(len(events) == json.loads(get(f"leaderboards/{board}/top"))["entries"][0]["score"])
 
-    drill.until("each score has one event", lambda: all(map(has_each_score_once, BOARDS)))
+    drill.wait(lambda: all(map(has_each_score_once, BOARDS)), "each score has one event")
     drill.laurel("databases accept-loss", check=True)

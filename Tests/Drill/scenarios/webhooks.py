@@ -8,7 +8,7 @@ from fixtures.failing_webhooks import FailingWebhooks
 def no_connections(drill: Drill) -> None:
     webhooks = FailingWebhooks(drill.start_node("webhook-allow=127.0.0.1"), drill.stack)
     webhooks.add("north")
-    drill.until("the retry has failed too", lambda: drill.prometheus.ask('laurel_webhook_attempts_total{result="failed"} > 1'))
+    drill.wait(lambda: drill.prometheus.ask('laurel_webhook_attempts_total{result="failed"} > 1'), "the retry has failed too")
     assert not drill.problems() and not drill.prometheus.ask("laurel_faults > 0"), "one tenant's endpoint has alarmed the operator"
     for tenant in ("south", "west"):
         webhooks.add(tenant)

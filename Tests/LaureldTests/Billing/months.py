@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Lets a node close a month of tenants with random prices and usage, and compares each statement with Python's decimal.
 
-    PYTHONPATH=Tests/SDKs months.py LAURELD DIRECTORY [--tenants 2000] [--plans 1000] [--measure]
+    Tests/Harness/python months.py LAURELD DIRECTORY [--tenants 2000] [--plans 1000] [--measure]
 
 The node is killed when it has closed the first statements. With --measure it isn't, and the time for all is printed.
 """

@@ -20,8 +20,8 @@ from grafana_foundation_sdk.cog.encoder import JSONEncoder
 from grafana_foundation_sdk.cog.plugins import register_default_plugins
 from grafana_foundation_sdk.models.dashboard import Dashboard
 from laureld import Laureld, on_free_ports
-from waiting import PATIENCE
-from watching import FILES, ROOT, Prometheus, fetch, until
+from waiting import PATIENCE, eventually
+from watching import FILES, ROOT, Prometheus, fetch
 
 
 def lost(ours: Any, theirs: Any, path: str = "") -> list[str]:
@@ -99,7 +99,7 @@ def main() -> None:
         node = stack.enter_context(Laureld(pathlib.Path.cwd(), *settings, data=pathlib.Path(directory, "data"), program=[laureld]))
         address, key = f"127.0.0.1:{node.port('telemetry')}", node.secret("admin.key")
         prometheus = stack.enter_context(contextlib.closing(Prometheus(pathlib.Path(directory), [address])))
-        until("the node is scraped", lambda: prometheus.ask("laurel_ready == 1"))
+        eventually(lambda: prometheus.ask("laurel_ready == 1"), "the node is scraped", seconds=180)
         for method, path in (("GET", "/v1/leaderboards/secret/rank/secret"), ("PURGE", "/secret")):
             with contextlib.closing(http.client.HTTPConnection("127.0.0.1", node.port(), timeout=PATIENCE)) as client:
                 client.request(method, path, headers={"X-Api-Key": key})
@@ -113,7 +113,7 @@ def main() -> None:
             seen = {growth["series"]: growth["count"] for growth in report["server"]}
             assert seen[f'laurel_requests_total{{protocol="{series}"}}'] == report["all"]["count"], (seen, report["all"])
         for query in queries:
-            until(f"series of {query}", functools.partial(prometheus.ask, query), 60)
+            eventually(functools.partial(prometheus.ask, query), f"series of {query}", seconds=60)
         assert prometheus.ask('laurel:objective_misses:ratio5m{objective="latency"}'), "the rules don't fit the metrics"
         check_metrics(address)
         node.stop()

@@ -4,7 +4,6 @@ import json
 import pathlib
 import re
 import subprocess
-import time
 import urllib.parse
 import urllib.request
 from collections.abc import Callable
@@ -19,14 +18,6 @@ FILES = ROOT / "deploy/prometheus"
 def fetch(url: str | urllib.request.Request) -> str:
     with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(url, timeout=30) as answer:
         return str(answer.read().decode())
-
-
-def until(what: str, condition: Callable[[], object], seconds: float = 180) -> None:
-    end = time.monotonic() + seconds
-    while not condition():
-        if time.monotonic() > end:
-            raise SystemExit(f"not within {seconds} s: {what}")
-        time.sleep(0.25)
 
 
 class Prometheus:

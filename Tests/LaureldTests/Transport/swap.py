@@ -10,12 +10,13 @@ import shutil
 import signal
 import ssl
 import sys
-import time
+
+from waiting import eventually
 
 port, process, directory = int(sys.argv[1]), int(sys.argv[2]), sys.argv[3]
 
 
-def connect(name):
+def try_to_connect(name: str) -> http.client.HTTPSConnection | None:
     """A connection that takes only the certificate of this name, or None."""
     context = ssl.create_default_context(cafile=f"{directory}/{name}.pem")
     # Newer Pythons ask of an authority what openssl does not write into a certificate that is its own.
@@ -28,35 +29,33 @@ def connect(name):
     return connection
 
 
-def use(connection):
+def connect(name: str) -> http.client.HTTPSConnection:
+    connection = try_to_connect(name)
+    assert connection, f"the {name} certificate isn't used"
+    return connection
+
+
+def use(connection: http.client.HTTPSConnection) -> None:
     connection.request("GET", "/healthz")
     answer = connection.getresponse()
     assert answer.status == 200 and answer.read() == b'{"status":"ok"}'
 
 
-def put(source, target):
+def put(source: str, target: str) -> None:
     shutil.copy(f"{directory}/{source}", f"{directory}/{target}.new")
     os.replace(f"{directory}/{target}.new", f"{directory}/{target}")
 
 
-def eventually(what, condition):
-    for _ in range(600):
-        if condition():
-            return
-        time.sleep(0.05)
-    sys.exit(f"never happened: {what}")
-
-
 first = connect("first")
 use(first)
-assert connect("second") is None
+assert try_to_connect("second") is None
 
 # Noticed without being told, in the order that leaves a mismatch in between.
 put("second.pem", "certificate.pem")
 use(first)
 put("second.key", "key.pem")
-eventually("the second certificate is used", lambda: connect("second"))
-assert connect("first") is None
+eventually(lambda: try_to_connect("second"), "the second certificate is used", seconds=30)
+assert try_to_connect("first") is None
 use(first)
 second = connect("second")
 use(second)
@@ -77,7 +76,7 @@ use(first)
 put("first.pem", "certificate.pem")
 put("first.key", "key.pem")
 os.kill(process, signal.SIGHUP)
-eventually("the first certificate is used again", lambda: connect("first"))
+eventually(lambda: try_to_connect("first"), "the first certificate is used again", seconds=30)
 assert first.sock is not None and second.sock is not None
 use(first)
 use(second)

@@ -14,8 +14,9 @@ import socket
 import subprocess
 import sys
 
-from launched import POINTS, Launched, ask, meanwhile, until
+from launched import POINTS, Launched, ask, meanwhile
 from laureld import Laureld
+from waiting import eventually
 
 BOARDS = [f"race-{number}" for number in range(12)]
 RULES = {"columns": POINTS, "windows": [{"name": "weekly", "every": "week"}], "dimensions": [{"name": "car", "of": "run"}]}
@@ -41,7 +42,8 @@ LD_PRELOAD=libnss_wrapper.so NSS_WRAPPER_HOSTS={place}/hosts exec {cluster.progr
 
 
 def use_both_nodes(cluster: Launched, board: str) -> None:
-    until("both own shards", lambda: len({each["owner"] for each in json.loads(cluster.laurel("shards", "list", "--json"))["items"]}) == 2)
+    eventually(lambda: len({each["owner"] for each in json.loads(cluster.laurel("shards", "list", "--json"))["items"]}) == 2,
+               "both own shards")
     cluster.wait_until_well()
     cluster.ask(0, "POST", "leaderboards", {"id": board, "columns": POINTS})
     assert [cluster.add(node, board, "ann", f"{board}-{node}") for node in (0, 1)] == [1, 2]
@@ -52,7 +54,7 @@ def names(cluster: Launched) -> None:
     with cluster.running("--nodes=2", "--shards=2"):
         use_both_nodes(cluster, "before")
         os.kill(int(re.findall(r"pid (\d+)", cluster.said)[1]), signal.SIGKILL)
-        until("it is missed", lambda: "dead" in cluster.laurel("nodes", "list"))
+        eventually(lambda: "dead" in cluster.laurel("nodes", "list"), "it is missed")
         # It comes back elsewhere and knows nobody: the other one must resolve its seeds again.
         use_names(cluster, ["127.0.0.11", "127.0.0.22"], "--set=cluster-seeds=none")
         subprocess.run([*cluster.launch, "--start=node-2"], check=True)
@@ -110,11 +112,11 @@ def division(cluster: Launched) -> None:
         assert "multiple" in cluster.try_laurel("shards", "divide", "--to=7", "--yes").stderr
         with meanwhile(score, lambda turn: pipeline(cluster, turn)):
             assert "has 8 shards" in cluster.laurel("shards", "divide", "--to=8", "--yes")
-        until("replicas are equal", lambda: cluster.try_laurel("shards", "verify").returncode == 0)
+        eventually(lambda: cluster.try_laurel("shards", "verify").returncode == 0, "replicas are equal")
         expected = content(cluster.http, cluster.key)
     with cluster.running(*options):
         assert content(cluster.http + 2, cluster.key) == expected
-        until("all shards are known", lambda: "has 8" in cluster.try_laurel("shards", "divide", "--to=8", "--dry-run").stdout)
+        eventually(lambda: "has 8" in cluster.try_laurel("shards", "divide", "--to=8", "--dry-run").stdout, "all shards are known")
         cluster.laurel("backup", "backup")
     for count in (8, 3):
         restore(cluster, count, expected)
@@ -142,14 +144,14 @@ def hole(cluster: Launched) -> None:
         for user in ("before", "in-the-hole", "after"):
             cluster.add(0, "race", user, user)
         send_many_keys(cluster, 0, "race", is_retry=False)
-        until("both have it", lambda: json.loads(cluster.laurel("shards", "show", "0", "--json"))["followers"])
+        eventually(lambda: json.loads(cluster.laurel("shards", "show", "0", "--json"))["followers"], "both have it")
     blocks = [block for block in cluster.directory.glob("nats-*/**/LRL-*/msgs/*.blk") if b"in-the-hole" in block.read_bytes()]
     assert len(blocks) == 3
     for block in blocks:
         block.write_bytes(block.read_bytes().replace(b"in-the-hole", b"IN-THE-HOLE"))
     shutil.rmtree(cluster.directory / "node-2/checkpoints")
     with cluster.running("--nodes=2", "--shards=1"):
-        until("it has moved", lambda: cluster.try_laurel("shards", "move", "0", "--to=node-2", "--timeout=60").returncode == 0)
+        eventually(lambda: cluster.try_laurel("shards", "move", "0", "--to=node-2", "--timeout=60").returncode == 0, "it has moved")
         assert cluster.add(1, "race", "in-the-hole", "again") == 2
         send_many_keys(cluster, 1, "race", is_retry=True)
         assert "fetched checkpoint" in (cluster.directory / "logs/node-2.log").read_text()
@@ -160,7 +162,7 @@ def erasure(cluster: Launched) -> None:
     options = ("--regions=eu,us", "--nodes=1", "--shards=1", "--latency-ms=5", "--set=cluster-log-groups=1")
 
     def move(region: str) -> None:
-        until("it is moved", lambda: "at home" in cluster.try_laurel("regions", "move", "default", "cup", f"--to={region}").stdout)
+        eventually(lambda: "at home" in cluster.try_laurel("regions", "move", "default", "cup", f"--to={region}").stdout, "it is moved")
 
     with cluster.running(*options):
         cluster.ask(0, "POST", "leaderboards", {"id": "cup", **RULES})
@@ -168,13 +170,13 @@ def erasure(cluster: Launched) -> None:
         for user in ("eve", "kim"):
             cluster.add(0, "cup", user, user, metadata={"home": f"street of {user}"})
         cluster.ask(0, "POST", "leaderboards/cup/seasons/end?window=weekly")
-        until("it is closed", lambda: any(each["final"] for each in cluster.ask(0, "GET", "leaderboards/cup/seasons")["seasons"]))
+        eventually(lambda: any(each["final"] for each in cluster.ask(0, "GET", "leaderboards/cup/seasons")["seasons"]), "it is closed")
     # Each shutdown takes checkpoints.
     with cluster.running(*options):
         cluster.ask(0, "DELETE", "users/eve")
     with cluster.running(*options):
         # Like a backup during the move, a second run keeps the records of the move as they are.
-        until("it is backed up", lambda: cluster.try_laurel("backup", "continued").returncode == 0)
+        eventually(lambda: cluster.try_laurel("backup", "continued").returncode == 0, "it is backed up")
         move("eu")
         for name in ("erased", "continued"):
             cluster.laurel("backup", name)
@@ -197,9 +199,9 @@ def regions(cluster: Launched) -> None:
         cluster.ask(america, "POST", "leaderboards", {"id": "cup", **RULES})
         send_many_keys(cluster, europe, "cup", is_retry=False)
         with meanwhile(score):
-            until("it is moved", lambda: "at home" in cluster.try_laurel("regions", "move", "default", "cup", "--to=us").stdout)
+            eventually(lambda: "at home" in cluster.try_laurel("regions", "move", "default", "cup", "--to=us").stdout, "it is moved")
             send_many_keys(cluster, america, "cup", is_retry=True)
-            until("its old home mirrors it", lambda: is_mirrored(europe, "ann"))
+            eventually(lambda: is_mirrored(europe, "ann"), "its old home mirrors it")
             assert re.search(r"default +cup +us", cluster.try_laurel("regions", "status").stdout)
             cluster.laurel("shards", "divide", "--to=2", "--yes")
             cluster.laurel("regions", "move", "default", "cup", "--to=eu")
@@ -209,7 +211,7 @@ def regions(cluster: Launched) -> None:
         for _ in range(70):
             cluster.ask(europe, "POST", "scores/update", batch)
         cluster.add(europe, "cup", "last", "last")
-        until("the mirror has it all", lambda: is_mirrored(america, "last"))
+        eventually(lambda: is_mirrored(america, "last"), "the mirror has it all")
 
 
 if __name__ == "__main__":

@@ -5,7 +5,6 @@ import json
 import pathlib
 import subprocess
 import sys
-import time
 import urllib.error
 import urllib.request
 from collections.abc import Callable, Iterator
@@ -13,16 +12,10 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
 from ports import free_port
+from waiting import eventually
 
 LAUNCH = pathlib.Path(__file__).parents[4] / "cluster/launch.py"
 POINTS = [{"name": "points", "type": "integer", "operator": "sum"}]
-
-
-def until(what: str, holds: Callable[[], object]) -> None:
-    end = time.monotonic() + 120
-    while not holds():
-        assert time.monotonic() < end, f"never: {what}"
-        time.sleep(0.1)
 
 
 def ask(port: int, key: str, method: str, path: str, body: object = None, request_key: str = "") -> Any:
@@ -30,14 +23,18 @@ def ask(port: int, key: str, method: str, path: str, body: object = None, reques
     headers = {"X-Api-Key": key, "Content-Type": "application/json", **({"Idempotency-Key": request_key} if request_key else {})}
     data = None if body is None else json.dumps(body).encode()
     request = urllib.request.Request(f"http://127.0.0.1:{port}/v1/{path}", data, headers, method=method)
-    end = time.monotonic() + 120
-    while True:
+    refusals: list[str] = []
+
+    def attempt() -> bytes | None:
         try:
             with urllib.request.urlopen(request, timeout=60) as answer:
-                return json.loads(answer.read() or "null")
+                return bytes(answer.read()) or b"null"
         except urllib.error.HTTPError as problem:
-            assert problem.code in (503, 507) and time.monotonic() < end, f"{path}: {problem.read()!r}"
-            time.sleep(0.1)
+            refusals.append(f"{path}: {problem.read()!r}")
+            assert problem.code in (503, 507), refusals[-1]
+            return None
+
+    return json.loads(eventually(attempt, lambda: refusals[-1]))
 
 
 class Launched:
@@ -86,7 +83,7 @@ class Launched:
         return done.stdout
 
     def wait_until_well(self) -> None:
-        until("the cluster is well", lambda: self.try_laurel("cluster", "status").returncode == 0)
+        eventually(lambda: self.try_laurel("cluster", "status").returncode == 0, "the cluster is well")
 
 
 @contextlib.contextmanager

@@ -20,6 +20,7 @@ from pathlib import Path
 from typing import Any
 
 from laureld import Laureld, on_free_ports
+from waiting import eventually
 
 METERS = ["requests", "scores", "entries", "stored_bytes", "webhooks"]
 DIGITS = {"EUR": 2, "JPY": 0, "KWD": 3}
@@ -72,10 +73,8 @@ def invent_past(database: sqlite3.Connection, plans: list[dict[str, Any]], count
 
 
 def wait_for_row(database: sqlite3.Connection, table: str) -> None:
-    end = time.monotonic() + 300
-    while not database.execute(f"SELECT 1 FROM {table} LIMIT 1").fetchall():
-        assert time.monotonic() < end, f"{table} stays empty"
-        time.sleep(0.002)
+    """Asks often: the wait is timed, or followed by a kill that must come before the last statement."""
+    eventually(lambda: database.execute(f"SELECT 1 FROM {table} LIMIT 1").fetchall(), f"{table} has a row", seconds=300, steady=True)
 
 
 def compare(node: Laureld, expected: dict[str, list[str]]) -> None:

@@ -103,7 +103,7 @@ sdks: ## Pack the SDKs for JavaScript, Python, Unity, Godot and Swift in dist/
 test-godot: programs ## Test the Godot add-on in headless Godot, from Debian sid unless GODOT names your own
 	.ci/install python3-pip python3-setuptools python3-wheel curl openssl
 	$(if $(GODOT),,.ci/install-godot)
-	PYTHONPATH=Tests/SDKs .ci/contain 3600 /usr/bin/python3 -B -m unittest discover --verbose --start-directory Tests/Godot $(ARGS)
+	.ci/contain 3600 $(python) -m unittest discover --verbose --start-directory Tests/Godot $(ARGS)
 
 test-deploy: package image chart sdks ## Install, run, upgrade and remove all of that (root; PREVIOUS=laureld_0.2.0_amd64.deb)
 	.ci/install $(deploy_packages)
@@ -153,7 +153,7 @@ quick: test-tools ### Build and run only the unit tests of one module (MODULE=Ra
 	tests=$$(.ci/tests-of "$(MODULE)") && LAUREL_TESTS=$$tests .ci/build --product laurelPackageTests
 	.ci/test --swift-only $(ARGS)
 
-browser_python = PYTHONPATH=.build-clients/python:Tests/API:Tests/SDKs:Tests/LaureldTests/Dashboard:cluster /usr/bin/python3 -B
+browser_python = Tests/Harness/python-with-clients
 
 walkthrough: programs ## Film a studio's first day in a browser, and take the pictures of live boards (docs/)
 	.ci/install $(test_packages) ffmpeg fonts-noto-cjk fonts-noto-core
@@ -360,7 +360,7 @@ torture-cluster: programs ## Inject faults into a cluster under load (root): ROU
 drill: programs ## Inject each fault of the runbooks, and check the alerts and doctor (root; ARGS="--list" or "nodes.dead_node")
 	.ci/install gcc mount openssl postgresql prometheus python3 python3-pip python3-yaml util-linux
 	.ci/install-nats
-	PYTHONPATH=Tests/API:Tests/SDKs:cluster:Tests/LaureldTests/Telemetry /usr/bin/python3 -B Tests/Drill/play.py $(ARGS)
+	$(python) Tests/Drill/play.py $(ARGS)
 
 fuzz: ## Feed random bytes to each parser of untrusted input (SECONDS=600 PARSERS="resp json")
 	.ci/install $(packages)

@@ -3,7 +3,8 @@ internal import Foundation
 /// An unused port of the loopback interface, reserved until this process ends.
 ///
 /// Lower than the ports of outgoing connections, since the kernel could use such a port before the server does. The reservation is a
-/// name in the abstract socket namespace. Other test processes and `cluster/ports.py` respect it, also while the server is down.
+/// name in the abstract socket namespace. Other test processes and `Tests/Harness/ports.py` respect it, also while the
+/// server is down.
 package func freePort() throws -> Int {
     for _ in 0..<4096 {
         let port = Int.random(in: 10_240..<32_768)

@@ -54,10 +54,10 @@ extension RealProcess {
             try await TemporaryDirectory.with { directory in
                 let outcome = try ChildProcess.run(
                     [
-                        "/usr/bin/python3", "-B", Repository.path + "/Tests/LaureldTests/Billing/months.py",
+                        Repository.python, Repository.path + "/Tests/LaureldTests/Billing/months.py",
                         try Laureld.binary(), directory.path,
                     ],
-                    environment: ["PYTHONPATH": Repository.path + "/Tests/SDKs"], seconds: 4 * patience)
+                    seconds: 4 * patience)
                 #expect(outcome.status == .exited(0), "\(outcome.text)")
             }
         }

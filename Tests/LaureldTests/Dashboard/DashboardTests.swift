@@ -257,7 +257,7 @@ extension RealProcess {
         /// Runs a program that drives a browser.
         private func look(_ program: [String]) throws {
             let outcome = try ChildProcess.run(
-                ["/usr/bin/python3", "-B"] + program, environment: ["PYTHONPATH": Programs.newer + "/python"],
+                [Repository.pythonWithClients] + program,
                 directory: Repository.path + "/Tests/LaureldTests/Dashboard", seconds: 4 * patience)
             #expect(outcome.status == .exited(0), "\(outcome.text)")
         }

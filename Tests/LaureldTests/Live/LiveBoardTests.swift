@@ -184,8 +184,7 @@ extension RealProcess {
         /// Looks at a node's pages in a browser.
         private func visit(_ laureld: Laureld, _ program: String, _ arguments: String...) throws {
             let outcome = try ChildProcess.run(
-                ["/usr/bin/python3", "-B", program, "http://127.0.0.1:\(laureld.port)"] + arguments,
-                environment: ["PYTHONPATH": Programs.newer + "/python:../Dashboard"],
+                [Repository.pythonWithClients, program, "http://127.0.0.1:\(laureld.port)"] + arguments,
                 directory: Repository.path + "/Tests/LaureldTests/Live", seconds: 4 * patience)
             #expect(outcome.status == .exited(0), "\(outcome.text)")
         }

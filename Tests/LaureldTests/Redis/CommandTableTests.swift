@@ -12,7 +12,7 @@ extension RealProcess {
             let redis = try RedisServer(directory: directory.path)
             let laureld = try Laureld(data: directory.path + "/data", settings: RedisProtocolTests.settings)
             let (status, text) = try ChildProcess.run([
-                "/usr/bin/python3", "-B", Programs.path("command_table.py"), "\(redis.port)",
+                Repository.python, Repository.path + "/Tests/LaureldTests/Redis/command_table.py", "\(redis.port)",
                 "\(try laureld.redisPort())", laureld.key, "\(version)",
             ])
             #expect(status == .exited(0) && text.contains(" 0 differences"), "\(text)")

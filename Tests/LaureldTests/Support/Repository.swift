@@ -10,4 +10,9 @@ enum Repository {
         }
         return folder
     }()
+
+    /// Runs Python with the harness on its path.
+    static let python = path + "/Tests/Harness/python"
+    /// The same with the packages of `.ci/install-clients`, such as Playwright.
+    static let pythonWithClients = path + "/Tests/Harness/python-with-clients"
 }

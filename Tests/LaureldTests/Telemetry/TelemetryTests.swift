@@ -11,9 +11,7 @@ private final class Collector {
     let url: String
 
     init(moods: [String] = []) throws {
-        process = try ChildProcess(
-            ["/usr/bin/python3", "-B", folder + "/collector.py"] + moods,
-            environment: ["PYTHONPATH": Programs.newer + "/python"])
+        process = try ChildProcess([Repository.pythonWithClients, folder + "/collector.py"] + moods)
         url = "http://127.0.0.1:" + (try #require(process.output.line(containing: "port|"))).dropFirst(5)
     }
 
@@ -45,16 +43,12 @@ extension RealProcess {
         @Test("Rules, alerts and dashboards are valid, and each panel has series of a node under load")
         func panels() async throws {
             try await TemporaryDirectory.with { directory in
-                let path = [
-                    Programs.newer + "/python", Repository.path + "/Tests/SDKs",
-                    Repository.path + "/deploy/grafana", Repository.path + "/cluster",
-                ]
                 let outcome = try ChildProcess.run(
                     [
-                        "/usr/bin/python3", "-B", folder + "/panels.py", try Laureld.binary(),
+                        Repository.pythonWithClients, folder + "/panels.py", try Laureld.binary(),
                         try builtProduct("laurel-load"), directory.path,
                     ],
-                    environment: ["PYTHONPATH": path.joined(separator: ":")], seconds: 4 * patience)
+                    environment: ["PYTHONPATH": Repository.path + "/deploy/grafana"], seconds: 4 * patience)
                 #expect(outcome.status == .exited(0), "\(outcome.text.suffix(3000))")
             }
         }

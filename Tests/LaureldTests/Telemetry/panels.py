@@ -19,9 +19,9 @@ import yaml
 from grafana_foundation_sdk.cog.encoder import JSONEncoder
 from grafana_foundation_sdk.cog.plugins import register_default_plugins
 from grafana_foundation_sdk.models.dashboard import Dashboard
-from laureld import Laureld, on_free_ports
+from laureld import REPOSITORY, Laureld, on_free_ports
 from waiting import PATIENCE, eventually
-from watching import FILES, ROOT, Prometheus, fetch
+from watching import FILES, Prometheus, fetch
 
 
 def lost(ours: Any, theirs: Any, path: str = "") -> list[str]:
@@ -72,7 +72,7 @@ def check_rules(directory: str) -> None:
     subprocess.run(["promtool", "test", "rules", joined], check=True)
     alerts = (FILES / "alerts.yaml").read_text()
     names = re.findall(r"alert: (\w+)", alerts)
-    assert names == re.findall(r"(?m)^## (\w+)", (ROOT / "docs/operate/runbooks.md").read_text()), "an alert has no runbook"
+    assert names == re.findall(r"(?m)^## (\w+)", (REPOSITORY / "docs/operate/runbooks.md").read_text()), "an alert has no runbook"
     assert [name.lower() for name in names] == re.findall(r"/operate/runbooks#(\w+)", alerts), "an alert has another's runbook"
     assert set(names) == set(re.findall(r'alertname="(\w+)"', (FILES / "tests.yaml").read_text())), "an alert fires in no test"
 
@@ -82,7 +82,7 @@ def check_metrics(address: str) -> None:
     subprocess.run(["promtool", "check", "metrics"], input=general + projects, text=True, check=True)
     assert 'project="default"' in projects and "default" not in general
     assert not re.search("secret|key_|lrl_|PURGE", general + projects), "something of a client is in a label"
-    listed = set(re.findall(r"(?m)^\| `([a-z_]+)` \|", (ROOT / "docs/reference/metrics.md").read_text()))
+    listed = set(re.findall(r"(?m)^\| `([a-z_]+)` \|", (REPOSITORY / "docs/reference/metrics.md").read_text()))
     # These need a webhook, a certificate, a cluster, a backlog and regions.
     absent = {"http_client_request_duration_seconds", "laurel_certificate_expiry_timestamp_seconds", "laurel_reader_lag_records"}
     absent |= {"laurel_log_replicas_missing", "laurel_project_history_lag_seconds", "laurel_region_reachable", "laurel_mirror_age_seconds"}
@@ -108,7 +108,7 @@ def main() -> None:
         for series in ("http", "redis"):
             target = f"{series}://127.0.0.1:{node.port(series)}"
             load = ["steady-game", "--members=100", "--rate=200", "--duration=6", f"--target={target}", f"--key={key}"]
-            subprocess.run([harness, "run", *load, f"--metrics=http://{address}", f"--report={directory}/run"], cwd=ROOT, check=True)
+            subprocess.run([harness, "run", *load, f"--metrics=http://{address}", f"--report={directory}/run"], cwd=REPOSITORY, check=True)
             report = json.loads(pathlib.Path(f"{directory}/run.json").read_text())
             seen = {growth["series"]: growth["count"] for growth in report["server"]}
             assert seen[f'laurel_requests_total{{protocol="{series}"}}'] == report["all"]["count"], (seen, report["all"])

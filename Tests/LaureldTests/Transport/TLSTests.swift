@@ -81,7 +81,7 @@ extension RealProcess {
             try laureld.certificates.make("second")
             let program = Repository.path + "/Tests/LaureldTests/Transport/swap.py"
             let (status, text) = try ChildProcess.run([
-                "python3", program, "\(laureld.port)", "\(laureld.process.id)", directory.path,
+                Repository.python, program, "\(laureld.port)", "\(laureld.process.id)", directory.path,
             ])
             #expect(status == .exited(0), "\(text)")
             #expect(text.contains("the connection of the first certificate was used throughout"), "\(text)")

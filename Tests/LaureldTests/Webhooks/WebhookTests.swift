@@ -23,9 +23,7 @@ extension RealProcess {
             init(in directory: String, port: Int = 0, secrets: [String]) throws {
                 list = directory + "/taken"
                 let program = Repository.path + "/Tests/LaureldTests/Webhooks/receiver.py"
-                process = try ChildProcess(
-                    ["/usr/bin/python3", "-B", program, String(port), list] + secrets,
-                    environment: ["PYTHONPATH": Programs.newer + "/python"])
+                process = try ChildProcess([Repository.pythonWithClients, program, String(port), list] + secrets)
                 let line = try #require(process.output.line(containing: "port "), "\(process.output.text)")
                 self.port = try #require(Int(line.split(separator: " ")[1]))
             }

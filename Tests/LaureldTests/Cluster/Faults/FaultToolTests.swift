@@ -8,7 +8,7 @@ extension RealClusters {
     struct FaultTool {
         private func python(_ arguments: String...) throws -> (status: ChildProcess.Status, text: String) {
             try ChildProcess.run(
-                ["/usr/bin/python3", "-B"] + arguments, directory: NATSServer.repository, seconds: 300)
+                [Repository.python] + arguments, directory: NATSServer.repository, seconds: 300)
         }
 
         @Test("Its check sees what is lost, twice there, refused or stale, and its power cut takes only unsynced data")

@@ -12,11 +12,10 @@ extension RealClusters {
             let programs = URL(fileURLWithPath: try Laureld.binary()).deletingLastPathComponent().path
             let outcome = try ChildProcess.run(
                 [
-                    "/usr/bin/python3", "-B", "Tests/LaureldTests/Cluster/Growing/growing.py", programs,
+                    Repository.python, "Tests/LaureldTests/Cluster/Growing/growing.py", programs,
                     NATSServer.program, directory.path, story,
                 ],
-                environment: ["PYTHONPATH": "cluster:Tests/SDKs"], directory: NATSServer.repository,
-                seconds: 2 * patience)
+                directory: NATSServer.repository, seconds: 2 * patience)
             #expect(outcome.status == .exited(0), "\(outcome.text)")
         }
 

@@ -6,10 +6,8 @@
 Ends with status 1 and the differences. Sets are compared as sets; that something is a set, as a set.
 """
 
-import pathlib
 import sys
 
-sys.path.insert(0, str(pathlib.Path(__file__).parent.parent))
 from differential import Client
 
 # WITHSCORE came with Redis 7.2.

@@ -9,10 +9,10 @@ import urllib.request
 from collections.abc import Callable
 from typing import Any
 
+from laureld import REPOSITORY
 from ports import free_port
 
-ROOT = pathlib.Path(__file__).resolve().parents[3]
-FILES = ROOT / "deploy/prometheus"
+FILES = REPOSITORY / "deploy/prometheus"
 
 
 def fetch(url: str | urllib.request.Request) -> str:

@@ -3,6 +3,7 @@ import Leaderboards
 import NIOCore
 import ShardModel
 import StoragePorts
+import TestSupport
 import Testing
 
 @testable import NATS
@@ -141,7 +142,9 @@ extension RealServers {
                     return try await proxied.append(next.next([2]), after: before.last)
                 }()
                 // At least three attempts.
-                _ = try await eventually("attempts") { proxy.byteCounts.requests - asked > 900 ? true : nil }
+                _ = try await eventually("attempts", within: .seconds(patience)) {
+                    proxy.byteCounts.requests - asked > 900 ? true : nil
+                }
                 proxy.treat(replies: .pass)
                 let position = try await appending
                 let entries = try await collect(direct.entries(from: .start))
@@ -162,7 +165,9 @@ extension RealServers {
                     return after
                 }()
                 let asked = proxy.byteCounts.requests
-                _ = try await eventually("an attempt") { proxy.byteCounts.requests > asked + 100 ? true : nil }
+                _ = try await eventually("an attempt", within: .seconds(patience)) {
+                    proxy.byteCounts.requests > asked + 100 ? true : nil
+                }
                 proxy.treat(requests: .pass)
                 proxy.cut()
                 writer = try await appending
@@ -187,7 +192,7 @@ extension RealServers {
                         var cuts = 0
                         while cuts < 25, !Task.isCancelled {
                             let replies = proxy.byteCounts.replies
-                            _ = try await eventually("replies") {
+                            _ = try await eventually("replies", within: .seconds(patience)) {
                                 proxy.byteCounts.replies > replies + 500 || Task.isCancelled ? true : nil
                             }
                             proxy.cut()

@@ -1,6 +1,7 @@
 import JetStreamSupport
 import Leaderboards
 import StoragePorts
+import TestSupport
 import Testing
 
 @testable import NATS

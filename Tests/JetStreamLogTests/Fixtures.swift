@@ -3,6 +3,7 @@ import JetStreamSupport
 import Leaderboards
 import ShardModel
 import StoragePorts
+import TestSupport
 import Testing
 
 @testable import NATS

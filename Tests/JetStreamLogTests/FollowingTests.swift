@@ -4,6 +4,7 @@ import NIOCore
 import ShardModel
 import StoragePorts
 import Synchronization
+import TestSupport
 import Testing
 
 @testable import NATS

@@ -3,6 +3,7 @@ import Leaderboards
 import ShardModel
 import StoragePorts
 import Synchronization
+import TestSupport
 import Testing
 
 @testable import NATS

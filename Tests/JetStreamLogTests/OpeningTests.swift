@@ -3,6 +3,7 @@ import JetStreamSupport
 import Leaderboards
 import NIOCore
 import Synchronization
+import TestSupport
 import Testing
 
 @testable import NATS

@@ -3,6 +3,7 @@ import Leaderboards
 import NIOCore
 import ShardModel
 import StoragePorts
+import TestSupport
 import Testing
 
 @testable import NATS

@@ -2,6 +2,7 @@ internal import Foundation
 internal import Logging
 internal import NATS
 internal import NIOCore
+internal import TestSupport
 
 /// A durable consumer of a stream that pulls, as those run that write rows or call others. Knows nothing of Laurel.
 package final class PullConsumer {

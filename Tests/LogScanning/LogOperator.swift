@@ -3,6 +3,7 @@ package import JetStreamSupport
 internal import Logging
 internal import NATS
 internal import NIOCore
+internal import TestSupport
 
 /// What an operator can ask the servers of a cluster's log, and do to them.
 package struct LogOperator: Sendable {

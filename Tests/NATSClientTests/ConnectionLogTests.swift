@@ -3,6 +3,7 @@ import Logging
 import LoggingSupport
 import NATS
 import NIOCore
+import TestSupport
 import Testing
 
 extension RealServer {
@@ -19,7 +20,7 @@ extension RealServer {
                 try await becomesReady(connection)
                 server.kill()
                 try server.start()
-                let found: [Logger.Level] = try await eventually("a reconnection") {
+                let found: [Logger.Level] = try await eventually("a reconnection", within: .seconds(patience)) {
                     let connections = log.events.filter { $0.message.description.hasPrefix("NATS: connected") }
                     return connections.count >= 2 ? connections.map(\.level) : nil
                 }

@@ -17,8 +17,12 @@ struct FullDiskTests {
             }
             disk.empty()
             try disk.sync()
-            try await eventually { (try? await add(4, to: database)) != nil }
-            try await eventually { (try? await numbers(in: database)) != nil }
+            try await eventually("a write succeeds", within: .seconds(60)) {
+                (try? await add(4, to: database)) != nil ? () : nil
+            }
+            try await eventually("a read succeeds", within: .seconds(60)) {
+                (try? await numbers(in: database)) != nil ? () : nil
+            }
             #expect(try await numbers(in: database) == [1, 4].map { SQLRow([.integer($0)]) })
             let check = try await database.write { (connection) throws(SQLError) in
                 try connection.run("PRAGMA integrity_check")

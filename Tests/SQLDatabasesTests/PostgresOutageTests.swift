@@ -2,6 +2,7 @@ import ControlPlane
 import Foundation
 import Leaderboards
 import PostgresSupport
+import TestSupport
 import Testing
 
 @testable import ControlDatabase
@@ -42,14 +43,16 @@ struct PostgresOutageTests {
                     fatalError("unreachable")
                 }
             }
-            try await eventually { acknowledged.value.count > 40 }
+            try await eventually("writes are acknowledged", within: .seconds(60)) {
+                acknowledged.value.count > 40 ? () : nil
+            }
             try server.kill()
             return try await group.reduce(into: []) { $0.append($1) }
         }
         #expect(errors.filter { !$0.isUnavailable } == [])
         await #expect { try await store.plans() } throws: { ($0 as? ControlError)?.isUnavailable == true }
         try server.start()
-        try await eventually { try await isThere(store) }
+        try await eventually("the database is back", within: .seconds(60)) { try await isThere(store) ? () : nil }
         let plans = Set(try await store.plans().map(\.id.text))
         #expect(plans.isSuperset(of: acknowledged.value))
         // Every revision has a complete commit, acknowledged or not.

@@ -1,6 +1,7 @@
 import ControlPlane
 import Dispatch
 import PostgresSupport
+import TestSupport
 import Testing
 
 @testable import SQLDatabases
@@ -38,7 +39,7 @@ struct PostgresPoolTests {
         let (database, release, holding) = try await held(waiterCountMax: 3, waitMax: .seconds(300))
         try await withThrowingTaskGroup(of: Int64.self) { group in
             for _ in 0..<3 { group.addTask { try await ask(database) } }
-            try await eventually { database.waiterCount == 3 }
+            try await eventually("three calls wait", within: .seconds(60)) { database.waiterCount == 3 ? () : nil }
             await #expect(throws: SQLError.unavailable("too many calls are waiting for the database")) {
                 try await ask(database)
             }
@@ -66,7 +67,7 @@ struct PostgresPoolTests {
     @Test func `Closing refuses waiting calls and waits for the current ones`() async throws {
         let (database, release, holding) = try await held(waiterCountMax: 3, waitMax: .seconds(300))
         let waiting = Task { try await ask(database) }
-        try await eventually { database.waiterCount == 1 }
+        try await eventually("the call waits", within: .seconds(60)) { database.waiterCount == 1 ? () : nil }
         let closing = Task { await database.close() }
         await #expect(throws: SQLError.unavailable("the store was closed")) { try await waiting.value }
         release.signal()

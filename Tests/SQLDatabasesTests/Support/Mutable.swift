@@ -14,14 +14,3 @@ final class Mutable<Value: Sendable>: Sendable {
     /// Changes the value atomically.
     func change(_ body: (inout Value) -> Void) { state.withLock { body(&$0) } }
 }
-
-struct TooLong: Error {}
-
-/// Repeats the question until it is true.
-func eventually(_ condition: () async throws -> Bool) async throws {
-    let end = ContinuousClock.now + .seconds(60)
-    while try await !condition() {
-        guard ContinuousClock.now < end else { throw TooLong() }
-        try await Task.sleep(for: .milliseconds(5))
-    }
-}

@@ -2,6 +2,7 @@ import Foundation
 import Histories
 import JetStreamSupport
 import LogScanning
+import TestSupport
 import Testing
 
 extension RealClusters {

@@ -502,6 +502,9 @@ def main() -> None:
         parser.error("--weights needs one number per node")
     options.laureld = os.path.abspath(options.laureld)
     options.nats_server = os.path.abspath(options.nats_server)
+    for program in (options.laureld, options.nats_server):
+        if not shutil.which(program):
+            parser.error(f"{program} isn't an executable file")
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))
     cluster = Regions(options) if options.regions else Cluster(options)
     try:

@@ -23,7 +23,8 @@ extension RealProcess {
         }
 
         @Test(
-            "Each release whose data must always open has a recording", arguments: ["35daabc", "a418e0b5", "0976356f"])
+            "Each release whose data must always open has a recording",
+            arguments: ["35daabc", "a418e0b5", "0976356f", "fc4a6cb3"])
         func recorded(release: String) { #expect(Self.recordings.contains(release)) }
 
         @Test(

@@ -4,7 +4,7 @@ Three days. The first one ends with a crash, so that everything is in the log al
 and the node stops in order. Both end with questions about all that there is. The last day uses what was left waiting in the history.
 """
 
-from golden.asked import history
+from golden.asked import history, levels
 from golden.asked.accounts import accounts, players, sign_in, subscriptions
 from golden.asked.commands import commands, redis_project
 from golden.asked.contests import contests
@@ -22,7 +22,7 @@ __all__ = ["first_day", "last_day", "next_day", "state"]
 
 def first_day() -> list[Step]:
     parts = (control, boards, scores, submissions, uploads, commands, removals, moderation, contests, readings, searches, streams,
-             reports, accounts, subscriptions, players, operations, redis_project, history.first_day)  # fmt: skip
+             reports, accounts, subscriptions, players, levels.first_day, operations, redis_project, history.first_day)  # fmt: skip
     return [step for part in parts for step in part()]
 
 
@@ -42,5 +42,6 @@ def next_day() -> list[Step]:
         admin("PATCH /projects/race/settings", "fewer settings", json={"filter": None, "cors_origins": None}),
         admin("POST /projects/race/keys", "a key of the next day", json={"name": "late"}),
         sign_in(),
+        *levels.next_day(),
         *history.next_day(),
     ]

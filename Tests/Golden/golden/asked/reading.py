@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from golden.asked import history
+from golden.asked import history, levels
 from golden.asked.accounts import player_state
 from golden.asked.commands import values_state
 from golden.asked.contests import contest_state
@@ -86,6 +86,7 @@ def state() -> Iterator[Step]:
     yield from moderation_state()
     yield from contest_state()
     yield from player_state()
+    yield from levels.state()
     yield from control_state()
 
 

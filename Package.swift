@@ -208,8 +208,9 @@ let tests: [Target] = [
     target("Tests/InMemoryPorts", "EventHistories", "Events", "Leaderboards", "ShardModel", "StoragePorts"),
     target("Tests/JetStreamSupport", "Logging", "NATS", "NIOCore", "NIOPosix", "TestSupport"),
     target(
-        "Tests/LogScanning", "Histories", "JetStreamSupport", "Leaderboards", "Logging", "NATS", "NIOCore", "ShardModel"
-    ),
+        "Tests/LogScanning", "Histories", "JetStreamSupport", "Leaderboards", "Logging", "NATS", "NIOCore",
+        "ShardModel",
+        "TestSupport"),
     target("Tests/LoggingSupport", "Logging"),
     target(
         "Tests/PortConformance", "Billing", "ControlPlane", "EventHistories", "Events", "InMemoryPorts", "Leaderboards",
@@ -317,9 +318,10 @@ let excluded: [String: [String]] = [
     "LaureldTests": [
         "Billing/months.py", "Cluster/Growing/growing.py", "Cluster/Growing/launched.py", "Dashboard/newcomer.py",
         "Dashboard/pages.py", "Dashboard/requirements.txt", "Live/demo.py", "Live/public.py", "Quickstart/expected.py",
-        "Redis/Programs", "Redis/differential.py", "Redis/random_commands.py", "Telemetry/collector.py",
+        "Redis/Programs", "Redis/command_table.py", "Redis/differential.py", "Redis/random_commands.py",
+        "Telemetry/collector.py",
         "Telemetry/panels.py", "Telemetry/requirements.txt",
-        "Telemetry/watching.py", "Transport/swap.py", "Webhooks/receiver.py", "Webhooks/requirements.txt",
+        "Transport/swap.py", "Webhooks/receiver.py", "Webhooks/requirements.txt",
     ],
 ]
 

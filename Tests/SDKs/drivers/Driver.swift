@@ -1,4 +1,4 @@
-// Carries out the calls of sdks/cases.json: see Driver in ../languages.py.
+// Carries out the calls of sdks/cases.json: see Driver in ../sdk_driver.py.
 import Foundation
 import LaurelClient
 import Synchronization

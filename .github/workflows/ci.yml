@@ -24,6 +24,8 @@ jobs:
     steps:
       - run: apt-get update -q && apt-get install -q -y --no-install-recommends git make python3
       - uses: actions/checkout@v4
+      - name: Trust the checkout, which belongs to another user
+        run: git config --global --add safe.directory "$PWD" && git config --global --add safe.directory "$PWD/.git"
       - run: ${{ matrix.command }}
 
   check:
@@ -33,6 +35,8 @@ jobs:
     steps:
       - run: apt-get update -q && apt-get install -q -y --no-install-recommends git make
       - uses: actions/checkout@v4
+      - name: Trust the checkout, which belongs to another user
+        run: git config --global --add safe.directory "$PWD" && git config --global --add safe.directory "$PWD/.git"
       - run: make check
 
   upgrade:
@@ -43,8 +47,8 @@ jobs:
       - run: apt-get update -q && apt-get install -q -y --no-install-recommends git make
       - uses: actions/checkout@v4
         with: {fetch-depth: 0}
-      # The checkout belongs to another user than the container's.
-      - run: git config --global --add safe.directory "$PWD"
+      - name: Trust the checkout, which belongs to another user
+        run: git config --global --add safe.directory "$PWD" && git config --global --add safe.directory "$PWD/.git"
       - id: release
         run: sed -n 's/^LAST_RELEASE := /commit=/p' Makefile >>"$GITHUB_OUTPUT"
       - uses: actions/cache@v4
@@ -66,6 +70,8 @@ jobs:
     steps:
       - run: apt-get update -q && apt-get install -q -y --no-install-recommends bzip2 gh git make
       - uses: actions/checkout@v4
+      - name: Trust the checkout, which belongs to another user
+        run: git config --global --add safe.directory "$PWD" && git config --global --add safe.directory "$PWD/.git"
       - uses: mamba-org/setup-micromamba@v2
       - name: Fetch the last release, if there is one
         run: |

@@ -5,7 +5,6 @@ Packing and publishing need no node, so this module works without Tests/Harness.
 
 import atexit
 import re
-import shlex
 import shutil
 import subprocess
 import sys
@@ -66,10 +65,7 @@ def publish(origin: Path, version: str) -> None:
     def git(*arguments: str) -> str:
         return run("git", "-c", "user.name=Release", "-c", "user.email=release@example.com", *arguments, cwd=origin).strip()
 
-    # In a CI container, the checkout belongs to another user. Git doesn't pass `-c` on to the process that reads it.
-    trusting = ["git", "-c", "safe.directory=*"]
-    run(*trusting, "clone", "--bare", "--single-branch", "--no-tags", f"--upload-pack={shlex.join(trusting)} upload-pack",
-        REPOSITORY, origin)
+    run("git", "clone", "--bare", "--single-branch", "--no-tags", REPOSITORY, origin)
     git("update-ref", "HEAD", git("commit-tree", "-m", version, "HEAD^{tree}"))
     git("tag", version)
     git("repack", "-a", "-d", "--window=0", "--no-write-bitmap-index")

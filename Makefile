@@ -23,7 +23,7 @@ steps := .build-release/steps
 python := Tests/Harness/python
 twin := TMPDIR=$${TMPDIR:-/dev/shm} $(python) -m twin
 # The release whose nodes run beside this version's during an upgrade.
-LAST_RELEASE := 0976356f
+LAST_RELEASE := fc4a6cb3
 # Timeout for all tests, in seconds.
 TEST_SECONDS ?= 5400
 ROUNDS ?= 1000

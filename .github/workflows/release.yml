@@ -1,4 +1,4 @@
-# Drafts a release for a tag such as v0.3.0. Checked with actionlint, and never run.
+# Drafts a release for a tag such as v0.4.0. Checked with actionlint, and never run.
 name: Release
 
 on:

@@ -1,7 +1,7 @@
 # What all nodes of one.yaml and cluster.yaml have.
 services:
   node:
-    image: ${IMAGE:-localhost/laurel:0.3.0}
+    image: ${IMAGE:-localhost/laurel:0.4.0}
     read_only: true
     cap_drop: [ALL]
     security_opt: ["no-new-privileges:true"]

@@ -2,6 +2,6 @@
 apiVersion: v2
 name: laurel
 description: A leaderboard server with exact ranks, as one node or as a cluster
-version: 0.3.0
-appVersion: 0.3.0
+version: 0.4.0
+appVersion: 0.4.0
 kubeVersion: ">=1.30.0-0"

@@ -1015,6 +1015,14 @@ paths:
       responses:
         "200": {description: The losses that were accepted., content: {application/json: {schema: {$ref: "#/components/schemas/AcceptedDatabaseLosses"}}}}
         default: {$ref: "#/components/responses/Problem"}
+  /admin/v1/catch-up:
+    post:
+      operationId: catchUp
+      summary: Run the due background jobs on all nodes, and wait until they have caught up.
+      requestBody: {content: {application/json: {schema: {$ref: "#/components/schemas/CatchUpOrder"}}}}
+      responses:
+        "200": {description: The work that has caught up., content: {application/json: {schema: {$ref: "#/components/schemas/CaughtUp"}}}}
+        default: {$ref: "#/components/responses/Problem"}
   /admin/v1/anomalies:
     get:
       operationId: listAnomalies
@@ -2819,6 +2827,18 @@ components:
       required: [accepted]
       properties:
         accepted: {type: array, items: {type: string, enum: [older_control, older_history, empty_history]}}
+    BackgroundWork: {type: string, enum: [access, placement, due_work, runs, feed, replays, retention, deliveries, meters, checkpoints]}
+    CatchUpOrder:
+      type: object
+      additionalProperties: false
+      properties:
+        only: {type: array, maxItems: 10, uniqueItems: true, items: {$ref: "#/components/schemas/BackgroundWork"}, description: All work if it is missing or empty.}
+        wait: {type: integer, minimum: 1, maximum: 600, default: 30, description: The seconds after which the response is `not_caught_up`.}
+    CaughtUp:
+      type: object
+      required: [caught_up]
+      properties:
+        caught_up: {type: array, items: {$ref: "#/components/schemas/BackgroundWork"}}
     FeedStatus:
       type: object
       required: [waiting_bytes, held_bytes_max, waiting_records, problem, gaps]

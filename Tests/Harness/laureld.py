@@ -31,6 +31,11 @@ def on_free_ports(*listeners: str) -> list[str]:
     return [f"{name}=127.0.0.1:0" for name in listeners]
 
 
+def catching_up(only: Sequence[str], patience: float = PATIENCE) -> Document:
+    """The body of POST /admin/v1/catch-up. The node gives up before the client does, so that it can name the reason."""
+    return {"only": list(only), "wait": min(int(patience * 0.9), 600)}
+
+
 class Laureld:
     """A node that runs in `folder`. Entering its context waits until it serves, and leaving it kills the node.
 
@@ -105,6 +110,10 @@ class Laureld:
         document = json.loads(response.body)
         assert response.status < 300, document
         return document
+
+    def catch_up(self, *only: str) -> None:
+        """Runs the due background jobs, or only these kinds, and waits for them."""
+        self.administer("POST", "/catch-up", catching_up(only, self.patience))
 
     def ask_as_operator(self, method: str, path: str, body: object = None) -> Answer:
         """A request to the admin API, which may fail. `path` follows /admin/v1."""

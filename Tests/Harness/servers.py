@@ -14,7 +14,7 @@ from pathlib import Path
 
 from client import Client
 from failures import keep_logs
-from laureld import PROGRAMS, REPOSITORY, Document, Laureld
+from laureld import PROGRAMS, REPOSITORY, Document, Laureld, catching_up
 from ports import free_port, free_ports
 from processes import run
 from waiting import PATIENCE, eventually
@@ -112,6 +112,10 @@ class Standalone:
             response = client.ask(request.replace(" ", " /admin/v1"), body)
         assert "code" not in response, (request, response)
         return response
+
+    def catch_up(self, *only: str) -> None:
+        """Runs the due background jobs on all nodes, or only these kinds, and waits for them."""
+        self.administer("POST /catch-up", catching_up(only))
 
     def operate(self, *words: str | Path) -> None:
         run(PROGRAMS / "laurel", *words, "--admin", f"127.0.0.1:{self.admin}", "--token", f"@{self.data(0)}/operator.key")

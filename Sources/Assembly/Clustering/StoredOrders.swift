@@ -72,6 +72,9 @@ package final class StoredOrders: ClusterOrders, Service {
         }
     }
 
+    /// Whether the last `refresh` has succeeded.
+    package var isCurrent: Bool { state.withLock { $0.isReachable } }
+
     package func run() async {
         await PeriodicJob("reading operator orders", every: .seconds(1), state: (), logger: logger) { _ in
             await self.refresh()

@@ -106,11 +106,11 @@ enum Engine {
 
     /// Connections to other nodes. Nil on a standalone node.
     func peers(
-        _ context: StartContext, _ node: Node, redis: RedisConfiguration, gatekeeper: Gatekeeper,
+        _ context: StartContext, _ node: Node, _ jobs: NodeJobs, redis: RedisConfiguration, gatekeeper: Gatekeeper,
         history: HistoryGateway
     ) throws -> PeerTransport? {
         guard case .shared(let cluster, let mirrors, _) = self else { return nil }
         return try PeerTransport(
-            context, node, cluster.membership, mirrors, redis: redis, gatekeeper: gatekeeper, history: history)
+            context, node, jobs, cluster.membership, mirrors, redis: redis, gatekeeper: gatekeeper, history: history)
     }
 }

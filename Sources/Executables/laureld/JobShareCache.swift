@@ -7,8 +7,13 @@ final class JobShareCache: Sendable {
     private let last = Mutex<(share: JobShare, at: ContinuousClock.Instant)?>(nil)
 
     func share(of node: Node) async -> JobShare {
+        if let known = last.withLock({ $0 }), .now < known.at + .milliseconds(100) { return known.share }
+        return await renew(of: node)
+    }
+
+    @discardableResult
+    func renew(of node: Node) async -> JobShare {
         let now = ContinuousClock.now
-        if let known = last.withLock({ $0 }), now < known.at + .milliseconds(100) { return known.share }
         let share = await node.jobShare()
         last.withLock { $0 = (share, now) }
         return share

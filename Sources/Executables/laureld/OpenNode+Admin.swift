@@ -143,6 +143,7 @@ extension OpenNode {
         hooks.isCopy = context.settings.isCopy
         hooks.partialRestore = PartialRestoreHooks(service, history: history?.store)
         hooks.diagnostics = diagnostics
+        hooks.catchUp = { [catchUp] in try await catchUp.run($0, within: $1) }
         addExport(to: &hooks)
         hooks.regions = peers?.regions
         hooks.purgeDelay = .seconds(context.settings.purgeAfterSeconds)

@@ -38,35 +38,38 @@ extension OpenNode {
             since: { ProjectID($0).flatMap(directory.historyChangedAt) },
             now: { SystemClock().now() }, logger: context.logger)
         let repairer = HistoryRepairer(history.store, logger: context.logger) { directory.timeZone(of: $0) }
-        let (awaitReviews, awaitReplays) = (waitForWrite(to: history.store), waitForWrite(to: history.store))
+        let erasing = job("score erasure", every: .seconds(3), state: ()) { _ in
+            let own = await share()
+            try await history.store.finishErasures { own.includes($0) }
+        }
+        let reviewing = job("score review", every: .seconds(1), state: ReviewMigration.Handovers(), isSpread: false) {
+            try await migration.run(&$0) { SystemClock().now() }
+        }
+        .resting(until: writes(to: history.store)) { handovers in
+            guard handovers.isEmpty, try await history.store.reviewedProjects().isEmpty else { return nil }
+            return Self.restTime
+        }
+        let replaying = job("re-ranking", every: .milliseconds(250), state: ()) { _ in try await replayer.advance(share)
+        }
+        .resting(until: writes(to: history.store)) { _ in
+            try await history.store.replayedLeaderboards().isEmpty ? Self.restTime : nil
+        }
+        self.jobs.add("webhook delivery", sender.rounds, to: .deliveries) { directory.endpoints[$0]?.isEmpty == false }
         var jobs: [any Service] = [
-            repairer.job(when: isResponsible),
-            job("score erasure", every: .seconds(3), state: ()) { _ in
-                let own = await share()
-                try await history.store.finishErasures { own.includes($0) }
-            },
-            job("score review", every: .seconds(1), state: ReviewMigration.Handovers(), isSpread: false) { handovers in
-                try await migration.run(&handovers) { SystemClock().now() }
-                if handovers.isEmpty, let awaitReviews, try await history.store.reviewedProjects().isEmpty {
-                    await awaitReviews()
-                }
-            },
-            job("re-ranking", every: .milliseconds(250), state: ()) { _ in
-                try await replayer.advance(share)
-                if let awaitReplays, try await history.store.replayedLeaderboards().isEmpty { await awaitReplays() }
-            },
-            sender,
+            awaited(repairer.job(when: isResponsible), in: .replays), awaited(erasing, in: .trimming),
+            awaited(reviewing, in: .replays), awaited(replaying, in: .replays), sender,
         ]
         if let sampler {
-            jobs.append(
-                job("distribution sampling", every: .seconds(5), state: SpreadSampler.Progress()) {
-                    try await sampler.sample(&$0, at: SystemClock().now(), in: await share())
-                })
+            let sampling = job("distribution sampling", every: .seconds(5), state: SpreadSampler.Progress()) {
+                try await sampler.sample(&$0, at: SystemClock().now(), in: await share())
+            }
+            jobs.append(awaited(sampling, in: .sampling))
         }
         if let stream = history.stream {
             let withLevels = context.settings.cluster.publishesLevelEvents
             let publisher = EventPublisher(history.store, to: stream, withLevels: withLevels, logger: context.logger)
-            jobs.append(publisher.job(wokenBy: history.store.observeChanges(), when: isResponsible))
+            let publishing = publisher.job(wokenBy: history.store.observeChanges(), when: isResponsible)
+            jobs.append(awaited(publishing, in: .deliveries))
         }
         if peers != nil {
             let hasStream = history.stream != nil
@@ -81,12 +84,11 @@ extension OpenNode {
         return jobs
     }
 
+    /// The longest that a job without work sleeps.
+    static let restTime = Duration.seconds(10)
+
     /// Lets a job without work sleep until the history changes. Nil in a cluster, where other nodes write too.
-    func waitForWrite(to history: SQLHistory) -> (@Sendable () async -> Void)? {
-        guard peers == nil else { return nil }
-        let changes = history.observeChanges()
-        return { await changes.wait { try await Task.sleep(for: .seconds(10)) } }
-    }
+    func writes(to history: SQLHistory) -> Wakeup? { peers == nil ? history.observeChanges() : nil }
 
     /// Unlike the others, each node does this for its own shards.
     var settler: any Service {
@@ -155,9 +157,10 @@ extension OpenNode {
     var runSender: any Service {
         let (node, directory, actions, warnings) = (node, control.directory, actions, warnings)
         let watch = control.watch
-        return RunSender(
+        let runSender = RunSender(
             sender, service: service, logger: context.logger,
             backlogs: { await node.ownRunBacklogs().filter { directory.openProject($0.leaderboard.project) != nil } },
+            dueWork: { await node.pendingDueWork() },
             // An older database may name a verifier that was deleted because it can't be trusted.
             isOnHold: { watch.hasLostChanges },
             decide: { run, verdict, key, endpoint in
@@ -167,6 +170,10 @@ extension OpenNode {
                 try await actions.decidePendingRun(run, verdict, of: key, by: endpoint, in: project)
             },
             warn: { try await warnings?.warn(of: $0, since: $1, verifier: $2, isOnHold: watch.hasLostChanges) })
+        jobs.add("verifying runs", runSender.rounds, to: .runs) {
+            directory.endpoints[$0]?.contains(where: \.isVerifier) == true
+        }
+        return runSender
     }
 
     /// Nil without a mail server.
@@ -177,7 +184,7 @@ extension OpenNode {
     func job<State: Sendable>(
         _ name: String, every interval: Duration, state: State, isSpread: Bool = true,
         step: @escaping @Sendable (inout State) async throws -> Void
-    ) -> any Service {
+    ) -> PeriodicJob<State> {
         let isDue: @Sendable () async -> Bool = { [node, share] in
             if case .starting = await node.readiness() { return false }
             let own = await share()

@@ -59,12 +59,12 @@ extension OpenNode {
         let (start, share, isCopy) = (administration.clock(), share, context.settings.isCopy)
         let (health, provider) = (PaymentFaults(), hooks.payments.provider)
         context.checks.add { await share().isEmpty ? [] : health.faults }
-        return PeriodicJob(
+        let job = PeriodicJob(
             "subscription maintenance", every: .seconds(1), state: SubscriptionRounds(), logger: context.logger,
             when: { await !share().isEmpty }
         ) { rounds in
             let now = administration.clock()
-            guard rounds.minute != now.milliseconds / 60_000 else { return }
+            guard rounds.minute != now.milliseconds / 60_000 || JobRound.current?.isHurried == true else { return }
             rounds.minute = now.milliseconds / 60_000
             if !rounds.hasRelinked, await share().isCoordinator {
                 await bulkhead.run(for: "Stripe's customers") {
@@ -100,5 +100,6 @@ extension OpenNode {
             }
             health.update(offers: rounds.offerProblems, unsafePortal: rounds.unsafePortal, tenants: failures)
         }
+        return awaited(job, in: .limiting)
     }
 }

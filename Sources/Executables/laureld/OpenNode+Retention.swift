@@ -35,25 +35,27 @@ extension OpenNode {
             guard await control.watch.allowsDeleting() else { return }
             if await share().isCoordinator { try await records.trim(&progress, at: SystemClock().now()) }
         }
-        guard let history else { return [purging, erasing, trimming] }
+        // Trimming relies on its interval: all nodes read the audit log in between.
+        let common = [awaited(purging, in: .purging), awaited(erasing, in: .purging), trimming]
+        guard let history else { return common }
         let redactor = AuditRedactor(
             control.store, following: history.store, clockSkew: context.auditClockSkew, logger: logger)
         let redaction = job("audit redaction", every: .seconds(5), state: AuditRedactor.Progress()) {
             try await redactor.redact(&$0, at: SystemClock().now(), in: await share())
         }
-        return [purging, erasing, trimming, redaction, trimmingJob(for: history.store)]
+        return common + [awaited(redaction, in: .trimming), awaited(trimmingJob(for: history.store), in: .trimming)]
     }
 
-    private func trimmingJob(for history: SQLHistory) -> any Service {
+    private func trimmingJob(for history: SQLHistory) -> PeriodicJob<HistoryTrimmer.Progress> {
         let trimmer = HistoryTrimmer(history, logger: context.logger) { [warnings] in try await warnings?.post($0) }
-        let awaitWrite = waitForWrite(to: history)
-        return job("history trimming", every: .seconds(awaitWrite == nil ? 3 : 1), state: HistoryTrimmer.Progress()) {
+        let writes = writes(to: history)
+        return job("history trimming", every: .seconds(writes == nil ? 3 : 1), state: HistoryTrimmer.Progress()) {
             [control, node, share] progress in
             // An older node's replay wouldn't notice the missing scores.
             guard node.clusterSupports(revision: 3), await control.watch.allowsDeleting() else { return }
             try await trimmer.trim(control.customers, &progress, at: SystemClock().now(), in: await share())
-            if !progress.isPending { await awaitWrite?() }
         }
+        .resting(until: writes) { $0.isPending ? nil : Self.restTime }
     }
 }
 

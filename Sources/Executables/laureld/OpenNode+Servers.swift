@@ -34,6 +34,7 @@ extension OpenNode {
         http.history = history?.store
         http.liveBoards = liveBoards
         http.names = names
+        http.catchUp = catchUp
         http.audit = control.audit
         http.publications = Publications(store: control.store, directory: control.directory)
         http.site = site

@@ -46,6 +46,8 @@ struct OpenNode {
     let dashboardAddress = ServedAddress()
     let listeners = ReadyAnnouncement.Listeners()
     let jobShares = JobShareCache()
+    let jobs: NodeJobs
+    let catchUp: CatchUp
     let webhookHealth = WebhookHealth()
     let liveBoards: LiveBoards
     let names: NameDirectory
@@ -90,8 +92,14 @@ struct OpenNode {
             configuration, context, checkpoints,
             limits: DirectoryLimits(directory: control.directory, grace: control.grace), orders: orders,
             feed: history?.feed)
+        jobs = NodeJobs(layout: { [node] in node.layout }) { [node, jobShares] in
+            // A job that goes by an older share would leave work undone, and report none.
+            await jobShares.renew(of: node)
+            return await node.ownedShards()
+        }
         peers = try engine.peers(
-            context, node, redis: redis, gatekeeper: control.gatekeeper, history: HistoryGateway(history?.store))
+            context, node, jobs, redis: redis, gatekeeper: control.gatekeeper, history: HistoryGateway(history?.store))
+        catchUp = peers?.catchUp ?? CatchUp(jobs, name: "\(context.settings.nodeName)")
         let access = control.directory
         let anonymity = AnonymityRegistry(
             contains: { access.usesAnonymity($0) }, insert: { try await access.recordAnonymity(in: $0) })
@@ -114,6 +122,7 @@ struct OpenNode {
     func services(within deadline: StopDeadline, _ telemetry: NodeTelemetry) async throws -> [ServiceGroupConfiguration
         .ServiceConfiguration]
     {
+        let bookkeeper = bookkeeper
         try await bookkeeper.storeBaseline()
         await peers?.regions?.mover.checkVersions()
         // All nodes of a cluster have the same counters, so one of them writes.
@@ -129,7 +138,10 @@ struct OpenNode {
                 await gatekeeper.followRevocations { try await service.revocations(in: $0, known: $1) }
             }
         }
+        let reporter = control.usageReporter(to: service, context.logger)
         addChecks()
+        node.addJobs(to: jobs)
+        jobs.add("billing", bookkeeper.rounds, to: .reading)
         var services = Self.named(telemetry.services(probing: probes, watchdog, context, deadline))
         services += Self.named(transport.services + engine.services)
         services += Self.named([LogGuard(engine, node, context)])
@@ -145,11 +157,11 @@ struct OpenNode {
         // These stop after the servers and before the node, so their last writes are complete.
         services += Self.named([usage, bookkeeper])
         // The reporter stops before them, when the servers have ended and nothing more can be counted.
-        services += Self.named([control.usageReporter(to: service, context.logger), anomalies, lookups, revocations])
-        services += Self.named(databaseJobs + historyJobs + retentionJobs)
+        services += Self.named([reporter, anomalies, lookups, revocations])
+        services += Self.named(databaseJobs + historyJobs + retentionJobs + accessJobs + usageJobs(reporter, usage))
         services += Self.named([settler, crossingFinisher, history == nil ? nil : backpressure, try subscriptionJob()])
         let demonstration = try await demonstrationService(isResponsible: isResponsible)
-        services += Self.named([mailer?.job, runSender, liveBoards, demonstration])
+        services += Self.named([mailer.map { awaited($0.job, in: .deliveries) }, runSender, liveBoards, demonstration])
         let (http, redis) = (httpServer(), redisServer())
         let (admin, dashboard) = try adminServers(anomalies)
         let servers = [

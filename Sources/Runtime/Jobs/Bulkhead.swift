@@ -1,4 +1,5 @@
 package import Logging
+import NodeCalls
 import Synchronization
 
 /// Keeps the failure of a background job to one *subject*, such as a project, a tenant or a leaderboard.
@@ -36,7 +37,10 @@ package final class Bulkhead: Sendable {
     @discardableResult
     package func run<Value>(for subject: String, _ work: () async throws -> Value) async -> Value? {
         let (last, begun) = (failures.withLock { $0[subject] }, uptime())
-        if let last, begun < last.retryAt { return nil }
+        if let last, begun < last.retryAt {
+            JobRound.leave(subject, last.reason)
+            return nil
+        }
         do {
             let value = try await work()
             noteSuccess(of: subject)
@@ -44,6 +48,7 @@ package final class Bulkhead: Sendable {
         } catch {
             if Task.isCancelled { return nil }
             let (reason, now) = (error.plainText, uptime())
+            JobRound.leave(subject, reason)
             let isSlow = last != nil && now - begun >= Self.slowTime
             failures.withLock { failures in
                 if last == nil, failures.count >= Self.failureCountMax { failures = [:] }

@@ -1,6 +1,7 @@
 package import EventHistories
 import Leaderboards
 package import Logging
+import NodeCalls
 import ShardModel
 
 /// Brings the events of all projects from the history to an outlet, each once and in its order. Only rare events
@@ -38,12 +39,11 @@ package struct EventPublisher: Sendable {
             "event publishing", every: .zero, state: nil, logger: logger, when: isResponsible
         ) { state in
             var places = state.take() ?? [:]
-            guard try await publish(&places) else { return }
+            guard try await publish(&places) else { return JobRound.leave("the stream", "some events need a retry") }
             state = places
-            await changes.wait { try await Task.sleep(for: .seconds(5)) }
         }
         job.interval = { .milliseconds($0 == nil ? 250 : 20) }
-        return job
+        return job.resting(until: changes) { $0 == nil ? nil : .seconds(5) }
     }
 
     /// Publishes what is new. Projects take turns, a page of events at a time. Returns false if one needs a retry.

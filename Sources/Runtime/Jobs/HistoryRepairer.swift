@@ -1,7 +1,6 @@
 package import EventHistories
 package import Leaderboards
 package import Logging
-package import ServiceLifecycle
 
 /// Removes duplicate events whenever the history has unchecked gaps.
 package struct HistoryRepairer<History: RepairableHistory>: Sendable {
@@ -22,7 +21,7 @@ package struct HistoryRepairer<History: RepairableHistory>: Sendable {
         bulkhead = Bulkhead("removing duplicate events", logger: logger)
     }
 
-    package func job(when isResponsible: @escaping @Sendable () async -> Bool) -> any Service {
+    package func job(when isResponsible: @escaping @Sendable () async -> Bool) -> PeriodicJob<some Sendable> {
         PeriodicJob("history repair", every: .seconds(5), state: Progress(), logger: logger, when: isResponsible) {
             try await advance(&$0)
         }

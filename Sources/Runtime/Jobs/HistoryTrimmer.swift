@@ -56,8 +56,9 @@ package struct HistoryTrimmer: Sendable {
             // Deliveries grow without changing the mark.
             let growsUnseen = !project.settings.endpoints.isEmpty
             let elapsed = check.at.duration(to: .now)
-            if check.quota != quota || elapsed >= .seconds(growsUnseen ? 60 : 3600) { check.mark = nil }
-            if check.mark != mark, elapsed >= check.pause || check.quota != quota {
+            let isUrgent = check.quota != quota || JobRound.current?.isHurried == true
+            if isUrgent || elapsed >= .seconds(growsUnseen ? 60 : 3600) { check.mark = nil }
+            if check.mark != mark, elapsed >= check.pause || isUrgent {
                 check.quota = quota
                 await bulkhead.run(for: "project \(id)") { try await run(&check, of: id, quota, upTo: mark, at: now) }
             }

@@ -14,6 +14,7 @@ struct Housekeeping: Sendable {
     var feed: FeedKeeper?
 
     var shards: [ShardActor] { environment.table.all }
+    private var rounds: NodeRounds { environment.rounds }
 
     /// Runs until cancelled.
     func run() async throws {
@@ -21,7 +22,8 @@ struct Housekeeping: Sendable {
             group.addTask {
                 var isBehind = false
                 while true {
-                    if !isBehind { try await environment.clock.sleep(for: .milliseconds(500)) }
+                    if !isBehind { try await rounds.dueWork.pause(for: .milliseconds(500), on: environment.clock) }
+                    let round = rounds.dueWork.begin()
                     let due = await shards.matching { $0.hasDueWork() }
                     isBehind = try await doDueWork(in: due)
                     // Each visit waits for two threads, which adds up when all shards are closing seasons.
@@ -30,11 +32,12 @@ struct Housekeeping: Sendable {
                     let deadline = environment.clock.uptime() + .milliseconds(250)
                     for shard in others { await shard.searchLeaders(until: deadline) }
                     for shard in others { await shard.sweepValues(until: deadline) }
+                    await round?.end(leaving: shards.pendingWork())
                 }
             }
             group.addTask {
                 var freed = FreedMemory(budget: environment.configuration.memoryBytesMax)
-                try await every(.seconds(1)) {
+                try await every(.seconds(1), rounds.upkeep) { round in
                     await keepDiskReserve()
                     let shards = shards
                     let checks = await shards.inspect { $0.check() }
@@ -42,6 +45,11 @@ struct Housekeeping: Sendable {
                     await flushRequestPages(of: shards, sizes: checks.map(\.flushableBytes))
                     let due = shards.indices.filter { checks[$0].needsCheckpoint }.map { shards[$0] }
                     let isStored = await takeCheckpoints(of: due)
+                    if let round {
+                        for shard in await due.matching({ $0.needsCheckpoint() }) {
+                            round.note(PendingWork(shard: shard.id, "a checkpoint is due"))
+                        }
+                    }
                     if isStored || feed?.hold.isHolding == true || environment.shipping.isHolding {
                         await truncateLog()
                     }
@@ -93,7 +101,9 @@ struct Housekeeping: Sendable {
             let disposal = CheckpointDisposal(environment: environment, exchange: ownership.exchange)
             group.addTask { try await disposal.run(every: interval) }
         }
-        group.addTask { try await every(.seconds(1)) { await truncation.step() } }
+        group.addTask {
+            try await every(.seconds(1), rounds.truncation) { await truncation.step(isHurried: $0 != nil) }
+        }
         group.addTask { try await every(.milliseconds(500)) { await verification.verifyWanted() } }
         group.addTask {
             try await every(.milliseconds(100)) { await DivisionPost(environment: environment).divideNext() }
@@ -104,6 +114,15 @@ struct Housekeeping: Sendable {
         while true {
             try await environment.clock.sleep(for: interval)
             await body()
+        }
+    }
+
+    private func every(_ interval: Duration, _ rounds: JobRounds, _ body: (JobRound?) async -> Void) async throws {
+        while true {
+            try await rounds.pause(for: interval, on: environment.clock)
+            let round = rounds.begin()
+            await body(round)
+            round?.end()
         }
     }
 
@@ -182,7 +201,7 @@ extension ShardActor {
     }
 
     /// Whether `deleteExpiredSets`, `sweepValues` or `searchLeaders` may do anything.
-    fileprivate var hasOtherDueWork: Bool {
+    var hasOtherDueWork: Bool {
         guard mayDoOwnWork else { return false }
         if !leaderSearches.isEmpty { return true }
         let now = environment.clock.now()

@@ -289,6 +289,7 @@ struct ShardEnvironment: Sendable {
     let committers = PerEventLoop { Committer(on: $0) }
     let replays = RunningReplays()
     let shipping = ShippingHold()
+    let rounds = NodeRounds()
     let overdue = Overdue<OverduePromise>()
     let overdueCrossings = Overdue<[UInt8]>()
     let clock: any NodeClock

@@ -50,6 +50,8 @@ package struct HTTPConfiguration: Sendable {
     package var audit: AuditWriter?
     /// Nil if there are no public pages.
     package var publications: Publications?
+    /// Waits for a test project's background work. Nil if the node has none.
+    package var catchUp: CatchUp?
     /// Players' display names. The caller runs it.
     package var names = NameDirectory()
 

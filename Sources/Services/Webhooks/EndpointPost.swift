@@ -123,6 +123,19 @@ final class EndpointPost: Sendable {
         }
     }
 
+    /// Nil once everything that is due has been attempted, and the results are stored. A later retry isn't due.
+    func pendingWork(at now: Timestamp) -> PendingWork? {
+        let reason = state.withLock { state -> String? in
+            if state.senderCount > 0 || state.maySend && state.queue.dueCount(at: now, upTo: 1) > 0 {
+                return "requests are under way"
+            }
+            if state.isFetching || state.nextStep(at: now, isBehind: false) != nil { return "events are being queued" }
+            let isNoted = state.unnoted.isEmpty && state.health == state.notedHealth && state.isPauseNoted
+            return isNoted ? nil : "attempts aren't stored yet"
+        }
+        return reason.map { PendingWork(subject, $0, for: .project(key.project)) }
+    }
+
     // MARK: Sending
 
     /// Sends what is due, one message after another.

@@ -1,5 +1,6 @@
 import EventHistories
 import Jobs
+import NodeCalls
 import Synchronization
 
 /// Notices of paused endpoints that haven't reached the mail outbox yet, at most one for each endpoint.
@@ -13,6 +14,12 @@ final class PendingWarnings: Sendable {
     private let nextAttempt = Mutex<Duration?>(.zero)
 
     func add(_ notice: Notice, about key: EndpointKey) { notices.withLock { $0[key] = notice } }
+
+    var pending: [PendingWork] {
+        notices.withLock { Array($0.keys) }.map {
+            PendingWork("the pause of endpoint \($0.id)", "its mail isn't queued", for: .noProject)
+        }
+    }
 
     /// Returns the work that posts them, if an attempt is due.
     func attempt(at now: Duration, within bulkhead: Bulkhead, _ post: @escaping Notice.Post) -> WebhookSender.Work? {

@@ -36,6 +36,9 @@ package struct WebhookSender: Service {
     /// Also gets the notice of a paused endpoint, in a task of its own, until it succeeds.
     package var warn: Notice.Post = { _ in }
 
+    /// Each look is a round.
+    package let rounds = JobRounds()
+
     private let warnings = PendingWarnings()
     let history: any History
     private let changes: @Sendable () -> Wakeup
@@ -101,6 +104,7 @@ package struct WebhookSender: Service {
         let posts = await cancelWhenGracefulShutdown {
             await withDiscardingTaskGroup { group in
                 var round = Round(changes())
+                rounds.hurry(by: round.inbox.wakeup)
                 while !Task.isCancelled { await step(&round, in: &group) }
                 return Array(round.posts.values)
             }
@@ -111,14 +115,16 @@ package struct WebhookSender: Service {
 
     /// Looks once, and waits until there is a reason to look again.
     private func step(_ round: inout Round, in group: inout DiscardingTaskGroup) async {
-        let begun = clock.uptime()
+        let (begun, awaited) = (clock.uptime(), rounds.begin())
         do {
             try await look(&round) { work in group.addTask { await work() } }
             round.problem = nil
+            awaited?.end(leaving: round.posts.values.compactMap { $0.pendingWork(at: clock.now()) } + warnings.pending)
         } catch {
             let reason = error.plainText
             if reason != round.problem, !Task.isCancelled { logger.warning("webhook delivery is delayed: \(reason)") }
             round.problem = reason
+            awaited?.end(leaving: [PendingWork(failure: reason)])
             try? await clock.sleep(for: Self.retryDelay)
             return
         }

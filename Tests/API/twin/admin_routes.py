@@ -4,7 +4,7 @@ ENDPOINT = "/projects/{project}/endpoints/{endpoint}"
 
 WITH_STEP = {
     "POST /tenants", "POST /tenants/{tenant}/projects", "POST /projects/{project}/keys", "PATCH /projects/{project}/settings",
-    "POST /projects/{project}/restore", "PUT /tenants/{tenant}/pool"}
+    "POST /projects/{project}/restore", "PUT /tenants/{tenant}/pool", "POST /catch-up"}
 
 WITHOUT_STEP = {
     "They decide who may call, and change no ranking. The model has one caller of each kind.": {

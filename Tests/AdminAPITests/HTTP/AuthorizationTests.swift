@@ -171,6 +171,7 @@ import Testing
         Case(.get, "slow-log", .operate),
         Case(.get, "backup/logs/{group}", .operate), Case(.get, "backup/control", .operate),
         Case(.get, "backup/history", .operate), Case(.post, "databases/accept-loss", .operate),
+        Case(.post, "catch-up", .operate),
     ]
 
     @Test("This table has every route")

@@ -39,6 +39,16 @@ extension Shard {
     /// Whether the last call of `doDueWork` has left something.
     package var isDueWorkLeft: Bool { !usage.residents.dueQueue.isEmpty }
 
+    /// The projects for which `doDueWork` has something to do. Visits every leaderboard, unless nothing is due.
+    package func projectsWithDueWork(at now: Timestamp) -> Set<String> {
+        guard hasDueWork(at: now) else { return [] }
+        var projects: Set<String> = []
+        for residency in leaderboards.values where nextDue(of: residency) ?? .never <= now {
+            projects.insert(residency.key.project)
+        }
+        return projects
+    }
+
     /// The pieces to load for the next call of `doDueWork`.
     package func missingForDueWork(at now: Timestamp) -> [MissingPiece] {
         findDueWork(at: now)

@@ -8,10 +8,12 @@ struct Clock: AsyncParsableCommand {
     @OptionGroup var board: BoardOptions
     @Option(help: "A time such as 2027-01-04T00:00:00Z.") var to: String?
     @Option(help: "A duration such as 90s, 15m, 12h or 7d.", transform: Self.seconds) var advance: Int?
+    @Option(help: "Then wait up to this many seconds for the project's seasons, verifiers, events and webhooks.")
+    var wait: Int?
 
     func run() async throws {
-        let query = [("to", to), ("seconds", advance.map(String.init))]
-        try board.show(await board.ask(to == nil && advance == nil ? .get : .post, "clock", query), "now")
+        let query = [("to", to), ("seconds", advance.map(String.init)), ("wait", wait.map(String.init))]
+        try board.show(await board.ask(query.allSatisfy { $1 == nil } ? .get : .post, "clock", query), "now")
     }
 
     @Sendable private static func seconds(_ text: String) throws -> Int {

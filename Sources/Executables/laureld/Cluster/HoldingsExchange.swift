@@ -15,6 +15,7 @@ struct HoldingsExchange: PeerHandler, Service {
     let membership: GossipMembership
     let links: any PeerLinks
     let logger: Logger
+    let rounds = JobRounds()
 
     private static let operation: PeerOperation = "project-holdings"
     private static let announcement: PeerOperation = "project-growth"
@@ -41,8 +42,10 @@ struct HoldingsExchange: PeerHandler, Service {
                 var cursors: [UInt64: HoldingsCursor] = [:]
                 for _ in 0..<Self.roundCount {
                     node.shareQuotas(withPeers: node.clusterSupports(revision: 3) ? peers.count : 0)
-                    try await Task.sleep(for: .seconds(1))
-                    if await node.lacksHoldings() { cursors = await fetch(after: cursors, bulkhead) }
+                    try await rounds.pause(for: .seconds(1), on: SystemClock())
+                    let round = rounds.begin()
+                    if await node.lacksHoldings() { cursors = await fetch(after: cursors, bulkhead, round) }
+                    round?.end()
                 }
             }
         }
@@ -63,7 +66,8 @@ struct HoldingsExchange: PeerHandler, Service {
     }
 
     /// The shards of a node that doesn't respond keep their last counts.
-    private func fetch(after cursors: [UInt64: HoldingsCursor], _ bulkhead: Bulkhead) async -> [UInt64: HoldingsCursor]
+    private func fetch(after cursors: [UInt64: HoldingsCursor], _ bulkhead: Bulkhead, _ round: JobRound?) async
+        -> [UInt64: HoldingsCursor]
     {
         let peers = peers
         let next = await peers.concurrentMap { peer -> HoldingsCursor in
@@ -72,7 +76,10 @@ struct HoldingsExchange: PeerHandler, Service {
                 try HoldingsChanges.decode(
                     await links.call(Self.operation, cursor.encoded, to: peer, within: .seconds(1)))
             }
-            guard let changes else { return cursor }
+            guard let changes else {
+                round?.note(PendingWork("node \(peer)", "it doesn't respond", for: .noProject))
+                return cursor
+            }
             node.apply(changes)
             return changes.cursor
         }

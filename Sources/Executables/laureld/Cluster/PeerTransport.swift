@@ -28,11 +28,12 @@ struct PeerTransport {
     let links: NodeLinks
     /// The other nodes that are present.
     let otherNodes: @Sendable () -> [UInt64]
+    let catchUp: CatchUp
     /// In the order in which they start.
     let services: [any Service]
 
     init(
-        _ context: StartContext, _ node: Node, _ directory: GossipMembership, _ mirrors: OpenMirrors,
+        _ context: StartContext, _ node: Node, _ jobs: NodeJobs, _ directory: GossipMembership, _ mirrors: OpenMirrors,
         redis: RedisConfiguration, gatekeeper: Gatekeeper, history: HistoryGateway
     ) throws {
         let cluster = context.settings.cluster
@@ -53,13 +54,18 @@ struct PeerTransport {
                 timeout: .milliseconds(cluster.leaseMilliseconds), supports: { node.clusterSupports(revision: $0) })
         }
         let holdings = HoldingsExchange(node: node, membership: directory, links: links, logger: context.logger)
+        jobs.add("fetching quota usage", holdings.rounds, to: .reading)
+        let peers = CatchUp.Peers(links) {
+            directory.members().filter { $0.isPresent && $0.id.number != me }.map { ($0.id.number, $0.title) }
+        }
+        let catchUp = CatchUp(jobs, name: "\(context.settings.nodeName)", peers: peers)
         let settings = try SettingsExchange(context)
         // The handlers call the node itself, so that a forwarded request isn't forwarded again.
         let handlers: [(any PeerHandler)?] = [
             ClockExchange(),
             PeerService(node), RedisPeerService(node, configuration: redis), TraceHandler(PeerService(node)),
             settings, DiagnosticsExchange(context: context),
-            RefusalExchange(gatekeeper: gatekeeper), TrafficExchange(gatekeeper: gatekeeper), limits, holdings,
+            RefusalExchange(gatekeeper: gatekeeper), TrafficExchange(gatekeeper: gatekeeper), limits, holdings, jobs,
         ]
         let server = PeerServer(
             configuration: configuration, handlers: handlers.compactMap { $0 }, eventLoops: loops,
@@ -68,7 +74,8 @@ struct PeerTransport {
         let routed = RoutedService(node, links: links, directory: directory)
         let regions = try RegionTransport(
             context, routed, forClients: RoutedService(node, links: links, directory: directory), configuration,
-            mirrors, redis: redis, history: history)
+            mirrors, redis: redis, history: history, catchUp: catchUp)
+        self.catchUp = regions?.catchUp ?? catchUp
         self.routed = routed
         self.regions = regions?.inspector
         regionMonitor = regions?.monitor

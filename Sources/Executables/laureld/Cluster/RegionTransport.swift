@@ -17,6 +17,8 @@ struct RegionTransport {
     let service: RegionalService
     let inspector: RegionInspector
     let monitor: RegionMonitor
+    /// Waits in a leaderboard's home region.
+    let catchUp: CatchUp
     /// In the order in which they start.
     let services: [any Service]
 
@@ -28,7 +30,7 @@ struct RegionTransport {
     init?(
         _ context: StartContext, _ routed: RoutedService, forClients: RoutedService,
         _ configuration: NodeLinkConfiguration,
-        _ mirrors: OpenMirrors, redis: RedisConfiguration, history: HistoryGateway
+        _ mirrors: OpenMirrors, redis: RedisConfiguration, history: HistoryGateway, catchUp: CatchUp
     ) throws {
         let cluster = context.settings.cluster
         guard let path = cluster.regionsFile, let (name, map) = try RegionsFile.region(of: cluster) else { return nil }
@@ -41,6 +43,12 @@ struct RegionTransport {
         let routing = RegionRouting(name, of: map, links: gateways, moved: routed.node.homes)
         listener.withLock { $0 = routing }
         service = RegionalService(forClients, routing, mirrors: mirrors.nodes)
+        var regional = catchUp
+        regional.homes = { key in
+            let home = routing.home(of: key)
+            return home == name ? nil : (home, gateways)
+        }
+        self.catchUp = regional
         let mover = HomeMover(service, logger: context.logger)
         for (mirrored, node) in mirrors.nodes { node.use(CheckpointOrigin(mirrored, links: gateways)) }
         let watcher = RegionsWatcher(path, map, logger: context.logger) { gateways.use($0) }
@@ -58,7 +66,7 @@ struct RegionTransport {
             services.append(
                 PeerServer(
                     configuration: configuration,
-                    handlers: [gateway, RedisGatewayService(routed, gateway, configuration: redis), history],
+                    handlers: [gateway, RedisGatewayService(routed, gateway, configuration: redis), history, catchUp],
                     eventLoops: loops,
                     onRunning: whenListening {
                         context.console.say("Laurel takes calls of other regions on \($0) for region \(name)")

@@ -77,6 +77,8 @@ package final class Administration: Sendable {
         }
         /// The faults of all live nodes.
         package var diagnostics: @Sendable () async -> [NodeDiagnosis] = { [] }
+        /// Runs these kinds of jobs on all nodes, and waits for them. Throws `NotCaughtUp`.
+        package var catchUp: @Sendable (Set<JobKind>, _ within: Duration) async throws -> Void = { _, _ in }
         /// The node and its cluster.
         package var cluster: (any ClusterInspection)?
         /// The regions; nil if the node isn't in one.

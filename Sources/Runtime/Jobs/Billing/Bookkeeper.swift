@@ -15,6 +15,7 @@ package struct Bookkeeper: Service {
     /// Until the first reading has succeeded: for a log that is new to the store, counting begins with it.
     private static let firstInterval = Duration.milliseconds(250)
 
+    package let rounds = JobRounds()
     private let control: any ControlStore
     private let store: any BillingStore
     private let meters: MeterReader
@@ -63,11 +64,11 @@ package struct Bookkeeper: Service {
             when: { await !share().isEmpty }
         ) { memory in
             do { try await step(&memory) } catch is ServiceError where !memory.hasRead {
-                // Shards don't respond while the node starts.
+                JobRound.leave("the meters", "shards don't respond while the node starts")
             }
         }
         job.interval = { $0.hasRead ? Self.interval : Self.firstInterval }
-        job.keepsStateAfterError = true
+        (job.keepsStateAfterError, job.rounds) = (true, rounds)
         await job.run()
         let last = await share()
         if Task.isCancelled || last.isEmpty { return }

@@ -4,7 +4,6 @@ import EventHistories
 import Leaderboards
 package import Logging
 package import NodeCalls
-package import ServiceLifecycle
 
 /// Queues mail in the control database, and delivers it from there at least once.
 ///
@@ -63,11 +62,11 @@ package struct MailOutbox: Mailer {
         wakeup.signal()
     }
 
-    package var job: any Service {
-        PeriodicJob("mail delivery", every: .milliseconds(100), state: (), clock: clock, logger: logger) { _ in
-            let pause = try await deliverDue()
-            await wakeup.wait { try await clock.sleep(for: pause) }
+    package var job: PeriodicJob<Duration> {
+        PeriodicJob("mail delivery", every: .milliseconds(100), state: .zero, clock: clock, logger: logger) {
+            $0 = try await deliverDue()
         }
+        .resting(until: wakeup) { $0 }
     }
 
     private func digest(of text: String) -> String {

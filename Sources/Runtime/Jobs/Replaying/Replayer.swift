@@ -69,6 +69,10 @@ package struct Replayer: Sendable {
             run.supply = supply.take()
             let hasMore = try await run.advance(until: deadline)
             supply = run.supply
+            let progress = run.replay.progress
+            if !hasMore, progress.stage != .failed, progress.stage != .ready || progress.isExchanging {
+                JobRound.leave("leaderboard \(key.id) of project \(key.project)", "it waits for the history")
+            }
             return hasMore
         }
         if hasMore == true { supplies[key] = supply }

@@ -65,7 +65,9 @@ final class FeedKeeper: Sendable {
 
     private func readRounds() async {
         var backoff = Backoff(Self.patience)
+        let (rounds, clock) = (environment.rounds.feed, environment.clock)
         while !Task.isCancelled {
+            var round = rounds.begin()
             do throws(FeedError) {
                 _ = try await spool?.deliver(to: self)
                 let lossCount = feed.lossCount()
@@ -73,23 +75,27 @@ final class FeedKeeper: Sendable {
                 var isFirst = true
                 while !Task.isCancelled, feed.lossCount() == lossCount {
                     let begun = environment.clock.uptime()
-                    try await reading.readToEnd()
+                    if round == nil { round = rounds.begin() }
+                    try await reading.readToEnd(isAwaited: round != nil)
                     if reading.problem == nil { caughtUp.withLock { $0 = begun } }
                     let hasMore = try await reading.drainBacklogs()
                     note(reading.problem ?? reading.drain.problem)
+                    round.take()?.end(leaving: reading.pending)
                     backoff.reset()
                     if exchange(&isFirst, with: false) { await bookmarks.removeFile() }
                     let rest = begun + Self.pause - environment.clock.uptime()
-                    if !hasMore, rest > .zero { try? await environment.clock.sleep(for: rest) }
+                    if !hasMore, rest > .zero { try? await rounds.pause(for: rest, on: clock) }
                     // The places have moved, so the reading starts again.
                     if try await spool?.deliver(to: self) == true { break }
                 }
+                round?.end(leaving: [PendingWork(failure: "the history has lost events")])
             } catch {
                 if Task.isCancelled { return }
                 await bookmarks.save(storedShards)
                 note(error.reason)
+                round?.end(leaving: [PendingWork(failure: error.reason)])
                 let jitter = Double(environment.clock.randomNumber()) / Double(UInt64.max)
-                try? await environment.clock.sleep(for: backoff.next(jitter: jitter))
+                try? await rounds.pause(for: backoff.next(jitter: jitter), on: clock)
             }
         }
     }

@@ -8,7 +8,9 @@ internal import StoragePorts
 /// Reads a node's records, starting at the places that the reader has stored.
 protocol FeedReading: Sendable {
     /// Takes everything that is durable now.
-    mutating func readToEnd() async throws(FeedError)
+    ///
+    /// - Parameter isAwaited: whether somebody waits for `pending`
+    mutating func readToEnd(isAwaited: Bool) async throws(FeedError)
 
     /// Stores some deferred scores. Returns whether more can be stored at once.
     mutating func drainBacklogs() async throws(FeedError) -> Bool
@@ -17,6 +19,17 @@ protocol FeedReading: Sendable {
 
     /// Why a shard was left out.
     var problem: String? { get }
+
+    /// What the last round hasn't stored.
+    var pending: [PendingWork] { get }
+}
+
+extension [ShardID: FeedShard] {
+    var pendingBacklogs: [PendingWork] {
+        Set(values.flatMap(\.backlogs.open.values).map(\.project)).map {
+            PendingWork(project: $0, "scores wait in a backlog")
+        }
+    }
 }
 
 /// How much the reader takes at once.
@@ -43,6 +56,7 @@ struct OwnFeedReading: FeedReading {
     private var byteCount = 0
     private var lastStored: Duration
     private var hasUnstored = true
+    private var isBehind = false
     private var load: FeedLoad
     private(set) var drain: BacklogDrain
 
@@ -65,8 +79,14 @@ struct OwnFeedReading: FeedReading {
     /// All shards share one position, so none is left out.
     var problem: String? { nil }
 
-    mutating func readToEnd() async throws(FeedError) {
-        if await environment.log.end >= position { try await readLog() }
+    var pending: [PendingWork] {
+        shards.pendingBacklogs + (isBehind ? [PendingWork(failure: "it hasn't reached the end of the log")] : [])
+    }
+
+    mutating func readToEnd(isAwaited: Bool) async throws(FeedError) {
+        let end = await environment.log.end
+        if end >= position { try await readLog() }
+        isBehind = end > .start && end >= position
         guard hasUnstored else { return }
         let isDue =
             environment.clock.uptime() - lastStored >= FeedBatch.placesInterval

@@ -24,6 +24,8 @@ struct SharedFeedReading: FeedReading {
     private var shards: [ShardID: FeedShard] = [:]
     /// The last record of each shard in the last round.
     private var ends: [ShardID: LastWord] = [:]
+    /// The last record of each shard that an awaited round must have read. The newest ones may wait for the next round.
+    private var dueNumbers: [ShardID: UInt64] = [:]
     private var doubtedSince: [ShardID: Duration] = [:]
     /// Shards whose records can't be read. They don't hold up the others.
     private var failures: [ShardID: (reason: String, retryAt: Duration)] = [:]
@@ -50,9 +52,17 @@ struct SharedFeedReading: FeedReading {
 
     var problem: String? { failures.min { $0.key < $1.key }?.value.reason }
 
-    mutating func readToEnd() async throws(FeedError) {
+    var pending: [PendingWork] {
+        let unread = dueNumbers.filter { id, number in
+            shards[id].map { $0.parent != nil || $0.latest.number < number } ?? true
+        }
+        return shards.pendingBacklogs + failures.map { PendingWork(shard: $0, $1.reason) }
+            + unread.keys.map { PendingWork(shard: $0, "records haven't been read") }
+    }
+
+    mutating func readToEnd(isAwaited: Bool) async throws(FeedError) {
         let hasNews = keeper.inbox.takeNews()
-        guard hasNews || now >= nextIdleRound else { return }
+        guard hasNews || isAwaited || now >= nextIdleRound else { return }
         load = keeper.makeLoad()
         var owned: [ShardID: LastWord] = [:]
         let actors = environment.table.all
@@ -61,6 +71,7 @@ struct SharedFeedReading: FeedReading {
         failures = failures.filter { owned[$0.key] != nil }
         for (id, failure) in failures where now < failure.retryAt { owned[id] = nil }
         for id in shards.keys where owned[id] == nil { forget(id) }
+        if isAwaited { dueNumbers = owned.reduce(into: [:]) { $0[$1.key] = (ends[$1.key] ?? $1.value).number } }
         keeper.inbox.want(Set(owned.keys))
         try await begin(Set(owned.keys).subtracting(shards.keys))
         try await endWaitsForParents()

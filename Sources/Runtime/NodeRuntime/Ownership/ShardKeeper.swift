@@ -126,6 +126,7 @@ actor ShardKeeper {
             let start = now
             var outdated: NodeID?
             while !Task.isCancelled {
+                let round = environment.rounds.placement.begin()
                 let view = currentView()
                 guard checkVersions(since: start, reported: &outdated) else { return }
                 let orders = cluster.orders?.current() ?? ShardOrders()
@@ -139,6 +140,7 @@ actor ShardKeeper {
                 var notes: [ShardNote] = []
                 var wishes: [ShardID: HeirWatch.Wish] = [:]
                 let states = await attend(view)
+                round?.end(leaving: pendingPlacement(states, view, orders.placement))
                 for case (let shard, let state?) in zip(shards, states) {
                     await react(to: state, of: shard, view)
                     if busy.contains(shard.id) || stepped.contains(shard.id) { continue }
@@ -266,7 +268,7 @@ actor ShardKeeper {
         return isFollower
     }
 
-    private func owner(of id: ShardID) -> NodeID? { kept[id].owner }
+    func owner(of id: ShardID) -> NodeID? { kept[id].owner }
 
     /// The number of each shard's last record.
     var lastNumbers: [ShardID: UInt64] {

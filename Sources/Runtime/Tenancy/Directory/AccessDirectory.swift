@@ -51,7 +51,7 @@ package final class AccessDirectory: Service {
     private let changeCount = Atomic<UInt64>(0)
     /// The time of the last complete read; 0 if there was none.
     private let freshAt = Atomic<UInt64>(0)
-    private let refreshing = RefreshTurn()
+    private let refreshing = AsyncLock()
     /// The last commit that was read. Nil while the tables can't be continued from one.
     private let position = Mutex<Position?>(nil)
     let isForeign = Atomic(false)

@@ -31,7 +31,7 @@ final class KeySets: Sendable {
 
     private struct KeySet: Sendable {
         /// Only one task fetches the set at a time.
-        let turn = RefreshTurn()
+        let turn = AsyncLock()
         var keys: [String: VerifyingKey] = [:]
         /// Differs after each change; 0 before the first fetch.
         var version: UInt64 = 0
@@ -75,7 +75,7 @@ final class KeySets: Sendable {
         return version(of: url) ?? 0 > 0
     }
 
-    private func turn(of url: String, for project: String) -> RefreshTurn {
+    private func turn(of url: String, for project: String) -> AsyncLock {
         if sets.withLock({ $0[url] == nil && $0.values.count { $0.project == project } >= Self.projectCountMax }) {
             dropUnnamed()
         }

@@ -50,13 +50,16 @@ extension Gatekeeper {
         }
     }
 
-    /// After an error the copy stays as it is, until the next poll.
-    package func refreshRevocations(of project: ProjectID) async {
-        guard let feed = revocationFeed.withLock({ $0 }) else { return }
+    /// Returns false after an error. The copy then stays as it is, until the next poll.
+    @discardableResult
+    package func refreshRevocations(of project: ProjectID) async -> Bool {
+        guard let feed = revocationFeed.withLock({ $0 }) else { return true }
         do {
             try await directory.project(project)?.state.revocations.refresh { try await feed.ask(project.text, $0) }
+            return true
         } catch {
             directory.logger.debug("can't read the blocks of project \(project): \(error)")
+            return false
         }
     }
 

@@ -33,6 +33,7 @@ package final class UsageReporter: Service {
     private let interval: Duration
     private let logger: Logger
     private let send: Report
+    private let reporting = AsyncLock()
 
     package init(
         directory: AccessDirectory, interval: Duration = .seconds(1), logger: Logger, report: @escaping Report
@@ -51,9 +52,11 @@ package final class UsageReporter: Service {
         if rest > 0 { logger.warning("stopping without the latest usage of \(rest) projects") }
     }
 
-    /// Reports once. Returns the number of projects to report again.
+    /// Reports once, after any report that is under way. Returns the number of projects to report again.
     @discardableResult
     package func report() async -> Int {
+        await reporting.begin()
+        defer { reporting.end() }
         var usage: [ServedUsage] = []
         func take(_ counter: ServedCounter, _ project: ProjectID, _ key: KeyID?) {
             let (requests, reads) = counter.take()

@@ -46,6 +46,7 @@ package actor UsageWriter: Service {
     /// The input of the last write, if all of it is stored.
     private var stored: [String: [String: Int64]]?
     private var isWell = true
+    private let writing = AsyncLock()
 
     package init(
         store: any ControlStore, clock: AccessClock = .system, configuration: Configuration, logger: Logger,
@@ -62,7 +63,7 @@ package actor UsageWriter: Service {
     package func run() async {
         await cancelWhenGracefulShutdown { await self.keepWriting() }
         // A call to the database would fail in a cancelled task.
-        await Task { await self.write() }.value
+        _ = await Task { await self.write() }.value
     }
 
     private func keepWriting() async {
@@ -75,17 +76,20 @@ package actor UsageWriter: Service {
         return min(day == nil ? configuration.firstInterval : configuration.interval, .milliseconds(untilMidnight))
     }
 
-    /// Reads the counters and writes the changes.
-    package func write() async {
+    /// Reads the counters and writes the changes. Returns false if something is left for the next time.
+    @discardableResult
+    package func write() async -> Bool {
+        await writing.begin()
+        defer { writing.end() }
         let today = clock.now().day
         let usage: [String: [String: Int64]]
         do {
             usage = try await self.usage()
         } catch {
             logger.debug("can't read the usage of projects; trying again: \(error)")
-            return
+            return false
         }
-        if day == today, usage == stored { return }
+        if day == today, usage == stored { return true }
         stored = nil
         let counts = places(in: usage)
         let isDivided = await divideRequests(in: usage, today)
@@ -103,7 +107,7 @@ package actor UsageWriter: Service {
         } catch {
             if isWell { logger.warning("can't write the usage of projects; trying again: \(error)") }
             isWell = false
-            return
+            return false
         }
         if !isWell { logger.notice("writing project usage has resumed") }
         isWell = true
@@ -111,6 +115,7 @@ package actor UsageWriter: Service {
         written = counts
         if isDivided { stored = usage }
         for project in requests.keys { requests[project]!.noteWritten(today: today) }
+        return isDivided
     }
 
     /// The requests since the last write belong to its day. Returns false if a project was skipped.

@@ -131,6 +131,9 @@ package final class AuditWriter: Service {
         return FairShare<TenantID>.admits(held: held, free: free, factor: 4)
     }
 
+    /// Whether the last write has failed, or is taking too long.
+    package var isDelayed: Bool { state.withLock { $0.isFailing || $0.isSlow } }
+
     /// Waits until what is queued now is stored, for 2 s at most. While writes fail or hang, spools it instead.
     package func flush() async {
         let deadline = ContinuousClock.now + .seconds(2)

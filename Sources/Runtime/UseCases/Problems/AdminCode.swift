@@ -38,6 +38,7 @@ package enum AdminCode: String, CaseIterable, ErrorCode {
     case notClustered = "not_clustered"
     case noRegions = "no_regions"
     case notPossible = "not_possible"
+    case notCaughtUp = "not_caught_up"
     case exists
     case versionConflict = "version_conflict"
     case preconditionFailed = "precondition_failed"
@@ -98,6 +99,7 @@ extension AdminCode {
         case .notClustered: (409, "The node is not in a cluster")
         case .noRegions: (409, "The node is in no region")
         case .notPossible: (409, "The state of the cluster does not allow it")
+        case .notCaughtUp: (409, "Background work has not caught up")
         case .exists: (409, "It already exists")
         case .versionConflict: (409, "It was changed in the meantime")
         case .preconditionFailed: (412, "It has another version")

@@ -49,7 +49,8 @@ struct AccountRoster: Sendable {
 
     func erase(_ user: [UInt8], _ kind: ErasureKind) async throws(ServiceError) {
         guard let id = String(validating: user, as: UTF8.self), Self.mayBeKnown(id) else {
-            return await gatekeeper.refreshRevocations(of: project)
+            await gatekeeper.refreshRevocations(of: project)
+            return
         }
         let links = try await state(of: id).links
         _ = try await change(kind == .complete ? .erase : .eraseKeepingLogins, id)

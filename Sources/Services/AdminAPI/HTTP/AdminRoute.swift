@@ -51,7 +51,7 @@ struct AdminRoute: Sendable {
 
     static let all = [
         tenants, projects, members, invitations, accounts, tokens, keys, plans, records, anomalies, nodes, shards, logs,
-        consumers, databases, jobs, regions, pools,
+        consumers, databases, jobs, catchUp, regions, pools,
         backup, partialRestore, feed, webhooks, analytics, meters, prices, statements, budgets, undeletions,
         subscriptions, protection, slowLog, diagnostics, exports, access,
     ].flatMap(\.self)

@@ -11,7 +11,7 @@ import UseCases
 extension GatewayResponder {
     static let testingRoutes = [
         Route(.get, "/v1/leaderboards/{id}/clock", scope: .read) { try await $0.showClock($1, $2, $3) },
-        Route(.post, "/v1/leaderboards/{id}/clock", scope: .admin, query: [.to, .seconds]) {
+        Route(.post, "/v1/leaderboards/{id}/clock", scope: .admin, query: [.to, .seconds, .wait]) {
             try await $0.setClock($1, $2, $3)
         },
         Route(.post, "/v1/leaderboards/{id}/fill", scope: .admin, query: [.players, .seed, .scoreMin, .scoreMax]) {
@@ -26,14 +26,29 @@ extension GatewayResponder {
 
     func setClock(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
         try inquiry.principal.requireTestProject()
-        if query[.to] == nil { _ = try query.required(.seconds) }
+        if query[.to] == nil, query[.wait] == nil { _ = try query.required(.seconds) }
         let start = try query.time(.to)
         if let start, !Shard.testTimes.contains(start) {
             throw Problem(invalid: .to, "It must be in the years 1970 to 2099.")
         }
         let seconds = try query.integer(.seconds, in: 0...1_000_000_000) ?? 0
-        let set = try await actions.setClock(
-            of: match.leaderboardID(), to: start, advancedBy: seconds, by: inquiry.principal)
+        let wait = try query.integer(.wait, in: 1...60)
+        func change() async throws -> Positioned<Timestamp> {
+            try await actions.setClock(of: match.leaderboardID(), to: start, advancedBy: seconds, by: inquiry.principal)
+        }
+        let set: Positioned<Timestamp>
+        if let wait, let catchUp = configuration.catchUp {
+            do {
+                set = try await catchUp.wait(for: inquiry.key(match), seconds: wait, after: change)
+            } catch let error as NotCaughtUp {
+                throw Problem(
+                    .notCaughtUp,
+                    "The clock is set, but \(error.kind.rawValue) hasn't caught up after \(wait) s. "
+                        + "To keep waiting, repeat the request without to and seconds.")
+            }
+        } else {
+            set = try await change()
+        }
         return answer(at: set.position) { $0.member("now", set.value) }
     }
 

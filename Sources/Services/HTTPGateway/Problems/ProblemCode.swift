@@ -124,6 +124,7 @@ package enum ProblemCode: String, CaseIterable, ErrorCode {
     case unknownGroup = "unknown_group"
     case clockGoesBack = "clock_goes_back"
     case liveProject = "live_project"
+    case notCaughtUp = "not_caught_up"
 
     // What the client can do nothing about but wait.
     case overloaded
@@ -251,6 +252,7 @@ extension ProblemCode {
         case .unknownGroup: (404, "There is no such group")
         case .clockGoesBack: (409, "The clock can't go back")
         case .liveProject: (403, "This is for test projects only")
+        case .notCaughtUp: (409, "Background work has not caught up")
         case .overloaded: (503, "The service is overloaded")
         case .unavailable: (503, "The service is not available now")
         case .outcomeUnknown: (503, "The outcome is unknown")

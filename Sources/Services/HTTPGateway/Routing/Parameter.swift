@@ -9,7 +9,7 @@ enum Parameter: String, CaseIterable {
     case at, since, type, format, state
     case friends, circle
     case ticket, force, prefix
-    case match, extra, by, group, to, seconds, players, seed
+    case match, extra, by, group, to, seconds, wait, players, seed
     case score, buckets, ranks, percents, scores, sorted, standings
     case scoreMin = "min_score"
     case scoreMax = "max_score"

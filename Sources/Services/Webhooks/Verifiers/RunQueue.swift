@@ -47,6 +47,9 @@ struct RunQueue {
 
     var isSending: Bool { !busy.isEmpty }
 
+    /// Whether a run is being sent, or is due to be.
+    func hasWork(at now: Duration) -> Bool { isSending || entries.contains { $0.dueAt.map { $0 <= now } ?? false } }
+
     /// Takes the shard's list, and keeps what it knows of those runs, including their order.
     mutating func replace(with pending: [Entry]) {
         let (known, listed) = (Set(entries.map(\.id)), Set(pending.map(\.id)))

@@ -60,9 +60,13 @@ package actor RunSender: Service {
     /// What a request costs beside its attachment, so that the share also limits sockets.
     private static let requestByteCount = 128 << 10
 
+    /// Each poll of the shards is a round.
+    package nonisolated let rounds = JobRounds()
+
     private let sender: WebhookSender?
     private let courier: RunCourier?
     private let backlogs: @Sendable () async -> [RunBacklog]
+    private let dueWork: @Sendable () async -> [PendingWork]
     private let isOnHold: @Sendable () -> Bool
     private let warn: Warn
     private let clock = SystemClock()
@@ -74,19 +78,24 @@ package actor RunSender: Service {
     private var hasVerifiers = false
     private var bytes = FairShare<String>(capacity: 64 << 20)
     private var results: [String: [EndpointPost.Result]] = [:]
-    private var isNoting = false
+    /// The projects whose results are being stored.
+    private var noting: Set<String> = []
     private var untrimmed: Set<EndpointKey> = []
     private var trimmedAt = Duration.zero
 
     /// - Parameters:
     ///   - sender: nil without a history, which leaves only the warnings
+    ///   - dueWork: what the shards have yet to do
     ///   - isOnHold: whether all endpoints count as paused
     package init(
         _ sender: WebhookSender?, service: any LeaderboardService, logger: Logger,
-        backlogs: @escaping @Sendable () async -> [RunBacklog], isOnHold: @escaping @Sendable () -> Bool,
+        backlogs: @escaping @Sendable () async -> [RunBacklog], dueWork: @escaping @Sendable () async -> [PendingWork],
+        isOnHold: @escaping @Sendable () -> Bool,
         decide: @escaping Decide, warn: @escaping Warn
     ) {
         (self.sender, self.backlogs, self.isOnHold, self.warn) = (sender, backlogs, isOnHold, warn)
+        self.dueWork = dueWork
+        rounds.hurry(by: wakeup)
         courier = sender.map {
             RunCourier(service: service, messenger: $0.messenger, decide: decide, clock: SystemClock())
         }
@@ -98,8 +107,8 @@ package actor RunSender: Service {
             await withDiscardingTaskGroup { group in
                 var pollAt = Duration.zero
                 while !Task.isCancelled {
-                    if pollAt <= clock.uptime() {
-                        for work in await update(await backlogs()) { group.addTask { await work() } }
+                    if pollAt <= clock.uptime() || rounds.isHurried {
+                        for work in await poll() { group.addTask { await work() } }
                         let interval = await hasVerifiers ? Self.interval : Self.idleInterval
                         pollAt = clock.uptime() + interval
                     }
@@ -112,6 +121,32 @@ package actor RunSender: Service {
                 }
             }
         }
+    }
+
+    private func poll() async -> [WebhookSender.Work] {
+        guard let round = rounds.begin() else { return update(await backlogs()) }
+        if round.isHurried {
+            for (project, game) in games where game.standings != nil { await readStandings(of: project) }
+        }
+        // In this order, since a verdict makes due work, and that can make another run pending.
+        for (project, game) in games where game.requestCount > 0 {
+            round.note(PendingWork(project: project, "a verifier has yet to respond"))
+        }
+        for work in await dueWork() { round.note(work) }
+        let found = await backlogs()
+        for project in noting.union(results.keys) {
+            round.note(PendingWork(project: project, "attempts aren't stored yet"))
+        }
+        let work = update(found)
+        round.end(leaving: boards.filter(isBehind).map { PendingWork(project: $0.key.project, "runs wait to be sent") })
+        return work
+    }
+
+    private func isBehind(_ key: LeaderboardKey, _ board: Board) -> Bool {
+        guard board.backlog != nil, board.endpoint != nil, let game = games[key.project] else { return false }
+        guard let endpoint = verifier(of: board, key, in: game) else { return game.standings == nil }
+        if let rest = game.rests[endpoint.id], rest > clock.now() { return false }
+        return board.listed != board.backlog || board.queue.hasWork(at: clock.uptime())
     }
 
     private func update(_ found: [RunBacklog]) -> [WebhookSender.Work] {
@@ -153,7 +188,10 @@ package actor RunSender: Service {
             games[key.project] = game
         }
         for project in known.keys where !stalled.contains(project) { games[project]?.warnAt = .zero }
-        if !results.isEmpty, !exchange(&isNoting, with: true) { work.append { await self.note() } }
+        if !results.isEmpty, noting.isEmpty {
+            noting = Set(results.keys)
+            work.append { await self.note() }
+        }
         return work
     }
 
@@ -278,7 +316,8 @@ package actor RunSender: Service {
 
     /// Lists attempts as deliveries. They decide nothing, so those that can't be stored are dropped.
     private func note() async {
-        defer { isNoting = false }
+        noting.formUnion(results.keys)
+        defer { noting = [] }
         guard let history = sender?.history else { return }
         let all = exchange(&results, with: [:]).values.joined().filter { delivery, _ in
             endpoints[delivery.endpoint.project]?.contains { $0.id.text == delivery.endpoint.id } == true

@@ -107,6 +107,7 @@ def operations() -> Iterator[Step]:
                     "GET /projects/race/usage?from=2026-12-18&to=2026-12-18", "GET /slow-log", "GET /diagnostics"):  # fmt: skip
         yield admin(request, loose=True)
     yield admin("POST /databases/accept-loss", "no loss to accept")
+    yield admin("POST /catch-up", json={"only": ["feed"]})
     for request in ("GET /cluster", "GET /nodes", "POST /nodes/1/drain", "POST /nodes/1/resume", "POST /nodes/1/remove",
                     "GET /shards", "GET /cluster/jobs",
                     "POST /shards/rebalance", "GET /shards/1", "POST /shards/1/unpin", "POST /shards/1/verify",

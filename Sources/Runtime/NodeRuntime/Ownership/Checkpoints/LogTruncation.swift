@@ -57,8 +57,9 @@ actor LogTruncation {
         min(max(exchange.keeping.keep / 24, Self.patientInterval), .seconds(3600))
     }
 
-    func step() async {
-        if now >= nextLook {
+    /// - Parameter isHurried: whether to ask how full the log is, even if that was just done
+    func step(isHurried: Bool = false) async {
+        if now >= nextLook || isHurried {
             nextLook = now + Self.lookInterval
             await look()
         }

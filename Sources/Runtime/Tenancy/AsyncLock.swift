@@ -1,7 +1,7 @@
 internal import Synchronization
 
 /// An asynchronous lock: callers take turns.
-final class RefreshTurn: Sendable {
+final class AsyncLock: Sendable {
     private struct State: Sendable {
         var isTaken = false
         var waiting: [CheckedContinuation<Void, Never>] = []

@@ -149,9 +149,9 @@ test-upgrade: programs ### Build the last release from git, and upgrade a servin
 	.ci/contain 1800 env $(python) Tests/Golden/upgrade.py .build-earlier/$(LAST_RELEASE)/laureld $(bin)/laureld .build-nats/nats-server
 	.ci/contain 1800 env LAUREL_EARLIER_LAURELD=$(CURDIR)/.build-earlier/$(LAST_RELEASE)/laureld $(python) -m unittest upgraded_jobs
 
-quick: test-tools ### Build and run only the unit tests of one module (MODULE=RankTrees)
-	tests=$$(.ci/tests-of "$(MODULE)") && LAUREL_TESTS=$$tests .ci/build --product laurelPackageTests
-	.ci/test --swift-only $(ARGS)
+quick: ### Build without optimisation, and run a module's tests or one test (MODULE=RankTrees, TEST=test_friends)
+	@.ci/install $(packages) python3
+	@/usr/bin/python3 -B Tests/Runner/quick.py '$(MODULE)' '$(TEST)' $(ARGS)
 
 browser_python = Tests/Harness/python-with-clients
 
@@ -384,7 +384,7 @@ fuzz-lua: ## Fuzz the C code of the Lua sandbox (SECONDS=600)
 
 clean: ### Remove all build products; data stays
 	rm -rf .build .build-release .build-check .build-clients .build-fuzz .build-nats .build-peers .build-python \
-		.build-deploy .build-earlier .build-package .build-valkey dist
+		.build-deploy .build-earlier .build-package .build-quick .build-s3 .build-valkey dist
 
 help-more: ### List the other targets: fuzzers, fault injection, packaging and generated documents
 	@$(call list,!/### / && !/^bench-/)

@@ -29,6 +29,7 @@ def arguments() -> argparse.Namespace:
     parser.add_argument("--skip", action="append", default=[], type=re.compile, metavar="REGEX", help="leave out the tests that match")
     parser.add_argument("--long", action="store_true", help=f"run the tests of {LONG_RUNS.name} instead of the others")
     parser.add_argument("--swift-only", action="store_true", help="leave out the tests in Python")
+    parser.add_argument("--file", action="append", default=[], type=Path, help="look for tests only in this Python file")
     parser.add_argument("--build", type=Path, default=ROOT / ".build-release/release", help="folder of the Swift test program")
     parser.add_argument("--programs", type=Path, default=ROOT / ".build-release/bin", help="folder of laureld, laurel and laurel-load")
     parser.add_argument("--workers", type=int, default=min(2 * len(os.sched_getaffinity(0)), 12), help="suites that run at once")
@@ -40,10 +41,11 @@ def arguments() -> argparse.Namespace:
 
 def chosen_suites(options: argparse.Namespace) -> list[Suite]:
     selection = Selection(long_runs(), options.long, options.filter, options.skip)
-    suites = list(swift_suites(options.build.resolve(), selection.includes))
-    if not options.swift_only:
-        for target, folder in PYTHON_FOLDERS.items():
-            suites += python_suites(target, ROOT / folder, selection.includes)
+    suites = [] if options.file else list(swift_suites(options.build.resolve(), selection.includes))
+    for target, folder in PYTHON_FOLDERS.items():
+        modules = [file.stem for file in options.file if file.resolve().parent == ROOT / folder]
+        if not options.swift_only and (modules or not options.file):
+            suites += python_suites(target, ROOT / folder, selection.includes, modules)
     if selection.deferred:
         print(f"{len(selection.deferred)} long runs are left to `make test-long`.")
     return suites
@@ -85,7 +87,7 @@ def main() -> int:
     if not suites:
         sys.exit("No test matches.")
     logs = options.build.parent / "test-logs"
-    logs.mkdir(exist_ok=True)
+    logs.mkdir(parents=True, exist_ok=True)
     print(f"Running {sum(len(suite.tests) for suite in suites)} tests in {len(suites)} suites. Their output is in {logs}", flush=True)
     outcomes: list[Outcome] = []
     for done in run_all(suites, options.workers, logs, options.timeout):

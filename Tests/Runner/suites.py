@@ -6,7 +6,7 @@ import shutil
 import subprocess
 import sys
 from collections import defaultdict
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 
@@ -57,14 +57,15 @@ def swift_suites(build: Path, is_chosen: Choice) -> Iterator[Suite]:
         yield Suite(name, tests, [*program, "--filter", f"^(?:{pattern})", *events], environment=environment)
 
 
-def python_suites(target: str, folder: Path, is_chosen: Choice) -> Iterator[Suite]:
-    """One for each file. The SDKs' files are one suite, which packs and compiles the SDKs once."""
+def python_suites(target: str, folder: Path, is_chosen: Choice, modules: Sequence[str] = ()) -> Iterator[Suite]:
+    """One for each file, or for each of `modules`. The SDKs' files are one suite, which packs and compiles the SDKs once."""
     program = [sys.executable, str(HERE / "unittest_events.py"), target]
     # Nodes inherit the environment, and would take such variables for their settings.
     environment = {name: value for name, value in os.environ.items() if not name.startswith("LAUREL_")}
     environment["PYTHONPATH"] = ":".join(str(ROOT / path) for path in [str(folder), *PYTHON_PATH])
     # The listing imports every file. It keeps their bytecode, so that no suite compiles them again.
-    listing = subprocess.check_output(program, text=True, cwd=folder, env=environment | {"PYTHONDONTWRITEBYTECODE": ""})
+    compiling = environment | {"PYTHONDONTWRITEBYTECODE": ""}
+    listing = subprocess.check_output([*program, "--list", *modules], text=True, cwd=folder, env=compiling)
     # SwiftPM warns of unknown files in a target's folder.
     shutil.rmtree(ROOT / "Tests/LaureldTests/Dashboard/__pycache__", ignore_errors=True)
     for name, tests, _ in grouped(listing, is_chosen, r"SDKTests|\w+\.\w+"):

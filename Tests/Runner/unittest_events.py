@@ -1,6 +1,6 @@
 """Lists or runs the Python tests of the working directory, and reports them as Swift Testing does.
 
-    unittest_events.py TARGET                    lists them, each as TARGET.file.Class.method
+    unittest_events.py TARGET --list [MODULE…]   lists them, each as TARGET.file.Class.method
     unittest_events.py TARGET TEST… EVENT_FILE   runs those
 """
 
@@ -38,8 +38,8 @@ class Result(unittest.TextTestResult):
 
 def main() -> int:
     target, loader = sys.argv[1], unittest.TestLoader()
-    if len(sys.argv) == 2:
-        for test in flattened(loader.discover(".")):
+    if sys.argv[2] == "--list":
+        for test in flattened(loader.loadTestsFromNames(sys.argv[3:]) if sys.argv[3:] else loader.discover(".")):
             print(f"{target}.{test.id()}")
         print(*loader.errors, sep="\n", end="", file=sys.stderr)
         return bool(loader.errors)

@@ -43,6 +43,9 @@ class Restartable:
     def administer(self, method: str, path: str, body: Document) -> Any:
         return self.laureld.administer(method, path, body)
 
+    def catch_up(self, *only: str) -> None:
+        self.laureld.catch_up(*only)
+
     def make_key(self, project: str, *scopes: str) -> str:
         key = str(self.administer("POST", f"/projects/{project}/keys", {"name": "test", "scopes": scopes})["key"])
         eventually(lambda: self.ask("GET", "/v1/leaderboards", key=key).get("code") != "invalid_api_key")

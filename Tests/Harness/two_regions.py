@@ -10,7 +10,7 @@ from typing import Any
 
 import launch
 from http_messages import send_json
-from laureld import PROGRAMS, REPOSITORY
+from laureld import PROGRAMS, REPOSITORY, catching_up
 from ports import free_port
 from waiting import eventually
 
@@ -25,6 +25,10 @@ class Region:
         options = self.cluster.options
         port, secret = (options.admin, "operator.key") if path.startswith("/admin") else (options.http, "admin.key")
         return json.loads(send_json(port, key or (self.data / secret).read_text().strip(), method, path, body).body or "{}")
+
+    def catch_up(self, *only: str) -> None:
+        response = self.ask("POST /admin/v1/catch-up", catching_up(only))
+        assert "caught_up" in response, response
 
     def send(self, number: signal.Signals, *kinds: str) -> None:
         """The kinds of processes are node and nats."""

@@ -110,6 +110,7 @@ class Delivery(MailTest):
         self.box.refusals = dict.fromkeys(guests[:3], "554 5.7.1 Relay access denied")
         with ThreadPoolExecutor(3) as pool:
             list(pool.map(invite, ports * 3, [token] * 9, guests))
+        # Polls, to show that mail is sent by itself.
         eventually(lambda: len(self.box.messages) >= 6)
         self.box.refusals = {}
         waiting = (cluster.tools / "psql", cluster.settings(0)["control"], "-Atc", "SELECT COUNT(sealed) FROM mail_outbox")
@@ -176,7 +177,8 @@ class Studios(MailTest):
         for number in range(2):
             self.visitor.post("/p/game/members", do="invite", email=f"b{number}@example.com", role="viewer")
         self.sql("UPDATE mail_outbox SET due_at = rowid WHERE due_at = 1 << 50")
-        eventually(lambda: len(self.box.messages) == 6)
+        self.node.catch_up("deliveries")
+        self.assertEqual(len(self.box.messages), 6)
         self.assertEqual([each.recipients[0].split("@")[0] for each in self.box.messages], ["a0", "b0", "a1", "b1", "a2", "other"])
 
     def test_an_account_founds_five_free_studios(self) -> None:
@@ -206,9 +208,11 @@ class Warnings(MailTest):
         self.assert_no_more_mail()
         # As if the node had crashed before it noted the warning.
         with contextlib.closing(sqlite3.connect(self.folder / "laurel-data/control.sqlite", PATIENCE, isolation_level=None)) as database:
-            eventually(lambda: database.execute("DELETE FROM billing_warnings").rowcount)
+            self.node.catch_up("meters")
+            self.assertTrue(database.execute("DELETE FROM billing_warnings").rowcount)
             self.check_budgets()
-            eventually(lambda: database.execute("SELECT id FROM billing_warnings").fetchall())
+            self.node.catch_up("meters")
+            self.assertTrue(database.execute("SELECT id FROM billing_warnings").fetchall())
         self.assert_no_more_mail()
 
     def test_they_hear_of_a_plan_limit(self) -> None:
@@ -216,7 +220,7 @@ class Warnings(MailTest):
         self.administer("PUT", "/tenants/default/plan", plan="tiny")
         self.ask("POST", "/v1/leaderboards", {"id": "race"})
         self.ask("POST", "/v1/scores/update", {"leaderboard": "race", "user": "a", "score": 1})
-        self.check_budgets()
+        self.node.catch_up("meters")
         self.assertRegex(self.box.take(OWNER, "100% of a plan limit").text, "1 of 1 entries.*are rejected")
 
     def test_they_hear_where_devices_stop_and_what_to_do(self) -> None:
@@ -224,7 +228,7 @@ class Warnings(MailTest):
         self.administer("PUT", "/tenants/default/plan", plan="tiny")
         self.ask("POST", "/v1/leaderboards", {"id": "race"})
         self.ask("POST", "/v1/scores/update", {"updates": [{"leaderboard": "race", "user": user, "score": 1} for user in "abcdefghi"]})
-        self.check_budgets()
+        self.node.catch_up("meters")
         visitor = Visitor(self.ports["admin"])
         visitor.post("/sign-in", token=(self.folder / "laurel-data/operator.key").read_text().strip())
         self.assertRegex(visitor.get("/p/default/plan").text, "(?s)reserved for secret keys.*To make room.*ask the operator")

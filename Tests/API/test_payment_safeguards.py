@@ -26,18 +26,21 @@ class Switches(StripeTest):
     def test_a_downgrade_changes_the_prices_before_the_renewal_and_the_limits_with_it(self) -> None:
         subscription = self.downgrade()
         self.travel("03-31T23:55")
-        eventually(lambda: prices(subscription) == self.prices["studio"])
+        self.node.catch_up("meters")
+        self.assertEqual(prices(subscription), self.prices["studio"])
         self.assertEqual((self.choose("pro").code, self.state()), ("payment_refused", "pro active studio 04-01 requested"))
         self.travel("04-01T00:00")
-        self.await_state("studio active")
-        eventually(lambda: subscription["metadata"] == {"laurel_plan": "studio"})
+        self.node.catch_up("meters")
+        self.assertEqual(self.state(), "studio active")
+        self.assertEqual(subscription["metadata"], {"laurel_plan": "studio"})
         self.assertEqual([each["proration_behavior"] for each in self.switches()], ["always_invoice", "create_prorations"])
 
     def test_a_late_downgrade_is_backdated_and_applies_after_a_failed_renewal(self) -> None:
         subscription, end = self.downgrade(), self.stripe.period_end()
         subscription["status"] = "past_due"
         self.travel("04-01T03:00")
-        eventually(lambda: len(self.switches()) == 2)
+        self.node.catch_up("meters")
+        self.assertEqual(len(self.switches()), 2)
         self.assertEqual((self.switches()[1]["proration_date"], self.state()), (str(end), "pro past_due free 04-15 payment_failed"))
         self.stripe.change(subscription, status="active")
         self.assertEqual(self.state(), "studio active")
@@ -55,9 +58,9 @@ class Switches(StripeTest):
     def test_an_upgrade_after_midnight_bills_yesterday_and_waits_for_its_payment(self) -> None:
         subscription = self.subscribe()
         self.play(3)
-        self.node.stop()
-        self.boot()
+        self.node.catch_up("meters")
         self.travel("03-11T00:02")
+        self.node.catch_up("meters")
         self.stripe.declines = True
         self.choose("pro")
         self.assertEqual([event["payload"]["value"] for event in self.stripe.usage], ["3"])
@@ -137,7 +140,8 @@ class Setup(StripeTest):
         self.assertIn("Test mode", self.visitor().get(PAGE).text)
         del self.stripe.objects[self.subscribe()["customer"]]
         self.use_key("sk_live_example")
-        self.await_state("studio none free 03-24 subscription_ended")
+        self.node.catch_up("meters")
+        self.assertEqual(self.state(), "studio none free 03-24 subscription_ended")
         self.assertEqual(self.stripe.deliver(self.stripe.events[0], self.webhook), 400)
         self.subscribe()
         with patch.dict(self.stripe.objects, clear=True):

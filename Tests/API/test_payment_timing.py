@@ -22,22 +22,16 @@ class Timing(StripeTest):
             self.operate("PUT", f"/plans/{plan}/offer", {"stripe_prices": self.prices[plan]})
 
     def use(self, count: int) -> None:
-        """A node reads its meters when it stops."""
         self.play(count)
-        self.node.stop()
-        self.boot()
+        self.node.catch_up("meters")
 
     def last_charge(self, field: str) -> int:
         *_, line = [each.parameters[field] for each in self.stripe.exchanges if field in each.parameters][-1].values()
         return int(line["price_data"]["unit_amount"])
 
     def run_round(self, moment: str) -> None:
-        """The portals are checked last in an hour's first round. A restart ends any earlier round."""
-        self.node.stop()
         self.travel(moment)
-        count = len(self.stripe.exchanges)
-        self.boot()
-        eventually(lambda: any(each.path.endswith("/configurations") for each in self.stripe.exchanges[count:]))
+        self.node.catch_up("meters")
 
     def final_charges(self) -> list[int]:
         return [line["amount"] for invoice in self.stripe.select("invoice", status="open", auto_advance=False)
@@ -54,8 +48,8 @@ class Timing(StripeTest):
         self.subscribe()
         self.assertAlmostEqual(self.last_charge("line_items"), 2850, delta=2)
         self.use(5)
-        self.travel("03-31T12:00")
-        eventually(lambda: self.choose("pro").status == 200)
+        self.run_round("03-31T12:00")
+        self.assertEqual(self.choose("pro").status, 200)
         self.assertAlmostEqual(self.last_charge("add_invoice_items"), 6100 + 3100 // 2, delta=2)
 
     def test_no_checkout_charges_for_two_months(self) -> None:
@@ -68,8 +62,8 @@ class Timing(StripeTest):
         self.subscribe()
         self.use(3)
         self.stripe.summaries_lag = True
-        self.travel("03-11T00:02")
-        eventually(lambda: self.choose("pro").status != 409)
+        self.run_round("03-11T00:02")
+        self.assertNotEqual(self.choose("pro").status, 409)
         self.assertEqual(self.state(), "studio active")
         self.stripe.summaries_lag = False
         self.assertEqual(self.choose("pro").status, 200)
@@ -77,14 +71,13 @@ class Timing(StripeTest):
     def test_the_last_minutes_before_a_downgrade_go_on_the_next_invoice(self) -> None:
         subscription = self.stripe.pay(self.choose("pro").json()["checkout_url"])
         self.choose("studio")
-        self.travel("03-31T23:45")
+        self.run_round("03-31T23:45")
         with contextlib.closing(sqlite3.connect(self.folder / "laurel-data/control.sqlite", PATIENCE)) as database:
-            eventually(lambda: "sentEarly" in str(database.execute("SELECT * FROM billing_subscriptions").fetchall()))
+            self.assertIn("sentEarly", str(database.execute("SELECT * FROM billing_subscriptions").fetchall()))
         self.use(4)
-        self.travel("03-31T23:55")
-        eventually(lambda: [item["price"]["id"] for item in subscription["items"]["data"]] == self.prices["studio"])
-        self.travel("04-01T00:10")
-        eventually(lambda: self.stripe.usage)
+        self.run_round("03-31T23:55")
+        self.assertEqual([item["price"]["id"] for item in subscription["items"]["data"]], self.prices["studio"])
+        self.run_round("04-01T00:10")
         self.assertEqual([(each["timestamp"][5:16], each["payload"]["value"]) for each in self.stripe.usage], [("04-01T00:01", "4")])
 
     def test_usage_that_a_cancellation_left_out_is_invoiced_once(self) -> None:

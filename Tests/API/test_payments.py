@@ -38,7 +38,8 @@ class WithoutStripe(SubscriberTest):
         self.laurel("subscriptions", "change", "acme", "studio")
         self.assertEqual(self.state(), "pro none studio 04-01 requested")
         self.travel("04-01T00:00")
-        self.await_state("studio none")
+        # Polls, to show that subscriptions are maintained by themselves.
+        eventually(lambda: self.state() == "studio none")
         self.assertEqual(self.choose("pro").code, "unknown_plan")
         self.choose("free")
         self.operate("PUT", "/tenants/acme/plan", {"plan": "unlimited"})
@@ -123,10 +124,11 @@ class Subscriptions(StripeTest):
         self.assertIn("Your plan is <strong><bdi>Studio", self.visitor().get(f"{PAGE}?returned=1").text)
         self.stripe.change(subscription, status="past_due")
         self.travel("03-11T12:00")
-        self.await_state("studio past_due free 03-25 payment_failed")
+        self.node.catch_up("meters")
+        self.assertEqual(self.state(), "studio past_due free 03-25 payment_failed")
         self.operate("DELETE", "/tenants/acme")
-        self.travel("03-11T13:00")
-        eventually(lambda: subscription["cancel_at_period_end"])
+        self.node.catch_up("meters")
+        self.assertTrue(subscription["cancel_at_period_end"])
 
     def test_stripe_must_charge_what_the_dashboard_shows(self) -> None:
         price, (fee, usage) = self.stripe.price, self.prices["studio"]
@@ -165,7 +167,8 @@ class FailedPayments(StripeTest):
         for page in ("/p/rally", "/p/rally/plan", PAGE):
             self.assertRegex(self.visitor().get(page).text, "Your payment failed.*On 24 March 2025")
         self.travel("03-24T13:00")
-        self.await_state("free past_due")
+        self.node.catch_up("meters")
+        self.assertEqual(self.state(), "free past_due")
         self.play(1)
         self.stripe.change(subscription, status="active")
         self.assertEqual(self.state(), "studio active")
@@ -182,15 +185,14 @@ class FailedPayments(StripeTest):
 
 class Usage(StripeTest):
     def use(self, moment: str, count: int) -> None:
-        """A node reads its meters when it stops."""
         self.travel(moment)
         self.play(count)
-        self.node.stop()
-        self.boot()
+        self.node.catch_up("meters")
 
     def reported(self, moment: str, count: int) -> list[tuple[str, str]]:
         self.travel(moment)
-        eventually(lambda: len(self.stripe.usage) >= count)
+        self.node.catch_up("meters")
+        self.assertGreaterEqual(len(self.stripe.usage), count)
         return [(event["timestamp"][5:16], event["payload"]["value"]) for event in self.stripe.usage]
 
     def restore(self) -> None:
@@ -198,7 +200,8 @@ class Usage(StripeTest):
         (self.folder / "laurel-data").rename(self.folder / "lost")
         run(PROGRAMS / "laurel", "restore", "saved", "--to-directory=laurel-data", cwd=self.folder)
         self.boot()
-        eventually(lambda: self.operate("GET", "/projects/rally/meters?days=1")["items"][0]["scores"] is not None)
+        self.node.catch_up("meters")
+        self.assertIsNotNone(self.operate("GET", "/projects/rally/meters?days=1")["items"][0]["scores"])
 
     def test_the_last_day_reaches_its_invoice_and_a_repeated_event_blocks_nothing(self) -> None:
         self.use("03-29T12:00", 7)
@@ -209,7 +212,8 @@ class Usage(StripeTest):
         self.travel("03-31T00:00")
         self.stripe.record({"identifier": "acme/2025-03-30/scores", "timestamp": "2025-03-30T23:59:00Z", "payload": {"value": "3"}})
         self.travel("03-31T00:10")
-        eventually(lambda: self.stripe.duplicate_count)
+        self.node.catch_up("meters")
+        self.assertTrue(self.stripe.duplicate_count)
         self.use("03-31T23:00", 2)
         self.assertEqual(self.reported("04-01T00:10", 2), [("03-30T23:59", "3"), ("03-31T23:59", "2")])
 
@@ -232,7 +236,7 @@ class Usage(StripeTest):
         self.stripe.summaries_lag = True
         self.assertEqual(self.reported("03-31T23:45", 1), [("03-31T23:45", "5")])
         with contextlib.closing(sqlite3.connect(self.folder / "laurel-data/control.sqlite", PATIENCE)) as database:
-            eventually(lambda: "sentEarly" in str(database.execute("SELECT * FROM billing_subscriptions").fetchall()))
+            self.assertIn("sentEarly", str(database.execute("SELECT * FROM billing_subscriptions").fetchall()))
         self.use("03-31T23:55", 2)
         self.travel("04-01T00:00")
         self.stripe.change(subscription, status="canceled")
@@ -260,7 +264,8 @@ class Usage(StripeTest):
         self.reported("03-11T00:10", 1)
         self.travel("03-13T12:00")
         self.restore()
-        self.await_state("studio active")
+        self.node.catch_up("meters")
+        self.assertEqual(self.state(), "studio active")
         self.assertEqual(self.operate("GET", SUBSCRIPTION)["stripe_customer"], customer["id"])
         self.assertIn(other, self.greeting if "has no tenant" in self.greeting else self.node.line("has no tenant"))
         self.use("03-13T13:00", 4)

@@ -3,7 +3,6 @@
 from fixtures.display import BOARD, HARBOUR, DisplayTest
 from fixtures.levels import TRACK, LevelTest
 from player_tokens import SIGNING_KEYS, token
-from waiting import eventually
 
 
 class LevelSelect(LevelTest):
@@ -23,7 +22,8 @@ class LevelSelect(LevelTest):
         self.do("PUT /levels/ice", {})
         self.laps(("ann", "alps", 5), ("ann", "oval", 5), *[("eve", level, 1) for level in every])
         self.next_day()
-        eventually(lambda: self.do("GET /result", window="day", season="2031-03-03", dimension="track:zzz")["state"] == "settled")
+        self.node.catch_up("due_work")
+        self.assertEqual(self.do("GET /result", window="day", season="2031-03-03", dimension="track:zzz")["state"], "settled")
         self.assertEqual(seen(public), every)
         self.do("PUT /hidden/eve")
         self.assertEqual([(row["user"], row["scores"]) for row in self.do("GET /top", standings="true")["entries"]], [("ann", [10, 2])])

@@ -15,7 +15,7 @@ class LargeSnapshots(ConfiguredTest):
         self.ask("POST", "/admin/v1/tenants/default/projects", {"id": "play", "name": "Play", "environment": "test"})
         self.key = self.ask("POST", "/admin/v1/projects/play/keys", {"name": "all", "scopes": ["read", "write", "admin"]})["key"]
         definition = {"id": "race", "windows": [{"name": "days", "every": "day", "snapshots": 2}]}
-        eventually(lambda: "id" in self.ask("POST", "/v1/leaderboards", definition))
+        self.assertIn("id", self.ask("POST", "/v1/leaderboards", definition))
         self.offset = self.count = 0
         self.jump(to=1)
         while self.count < PLAYERS:
@@ -45,6 +45,7 @@ class LargeSnapshots(ConfiguredTest):
         eventually(lambda: self.running_season() != today, steady=True)
         self.assertEqual(self.snapshot_size(), PLAYERS)
         self.assertEqual(self.ask("GET", "/v1/leaderboards/race/top?at=2100-01-01T00:00:00Z").get("season"), today)
+        # Polls, to show that seasons close by themselves.
         eventually(lambda: any(season["final"] for season in self.ask("GET", "/v1/leaderboards/race/seasons")["seasons"]))
 
     def running_season(self) -> str:

@@ -24,7 +24,8 @@ class LateErasures(StrikeTest):
         self.node.on("race", "POST /replays", {"without_users": ["eve"]})
         self.sql("DROP TRIGGER stall")
         self.ids("race", 3)
-        eventually(lambda: self.node.ask("GET", "/v1/events?type=user.erased")["events"])
+        self.node.catch_up("feed")
+        self.assertTrue(self.node.ask("GET", "/v1/events?type=user.erased")["events"])
         self.assertIn('"eve"', self.sql("SELECT progress FROM history_replays")[0][0])
 
 
@@ -57,7 +58,9 @@ class SkewedClocks(unittest.TestCase):
         client = self.enterContext(contextlib.closing(Client(server.ports[0], (server.data(0) / "admin.key").read_text().strip())))
         target = "SELECT target FROM audit_log WHERE action = 'player.hide'"
         client.ask("PUT /v1/hidden/eve")
-        eventually(lambda: server.sql(target) == "default/eve")
+        server.catch_up("access")
+        self.assertEqual(server.sql(target), "default/eve")
         server.sql("UPDATE audit_log SET at = at + 240000 WHERE action = 'player.hide'")
         client.ask("DELETE /v1/users/eve")
-        eventually(lambda: server.sql(target) == "default/a player")
+        server.catch_up("feed", "retention")
+        self.assertEqual(server.sql(target), "default/a player")

@@ -94,7 +94,8 @@ class LevelManagement(LevelTest):
                              [{"ann": 50, "bob": 90}, {"ann": 60, "bob": 90}, {"bob": 90}, {"ann": 10}, {"ann": 10}])
 
         def score_id(user: str, score: int) -> str:
-            return str(eventually(lambda: [each for each in self.do(f"GET /scores/{user}")["scores"] if each["score"] == score])[0]["id"])
+            self.node.catch_up("feed")
+            return str(next(each["id"] for each in self.do(f"GET /scores/{user}")["scores"] if each["score"] == score))
 
         self.start("cleared", rewards=[{"name": "gold", "rank": 1, "dimension": "track"}])
         self.laps(("ann", "oval", 50), ("ann", "alps", 10))
@@ -118,6 +119,7 @@ class LevelManagement(LevelTest):
         check()
         replay = f"/replays/{self.do('POST /replays', {'columns': [{'type': 'integer', 'order': 'asc', 'max': 1000}]})['id']}"
         self.do(f"POST {replay}/adopt")
+        # Polls, to show that replays run by themselves.
         eventually(lambda: self.do(f"GET {replay}")["state"] == "adopted")
         check()
 
@@ -151,7 +153,8 @@ class LevelManagement(LevelTest):
             connection.request("POST", "/v1/leaderboards/large/levels/alps/clear", headers={"X-Api-Key": self.node.key})
             eventually(lambda: "cleared_at" in self.levels()["alps"])
             self.node.restart(orderly=False)
-        eventually(lambda: "clearing" not in self.levels()["alps"])
+        self.node.catch_up("due_work")
+        self.assertNotIn("clearing", self.levels()["alps"])
         self.assertEqual([self.top(), self.top(window="day"), self.top(**ALPS)], [{"p1": 7}, {"p1": 7}, {}])
 
 

@@ -6,7 +6,6 @@ from typing import Any
 
 from fixtures.replays import DAY, DAYS, FIRST, ReplayTest, by
 from laureld import Document
-from waiting import eventually
 
 TRACK: Document = {"name": "track", "of": "run"}
 CAR: Document = {"name": "car", "of": "run"}
@@ -30,7 +29,8 @@ class LevelTest(ReplayTest):
         self.assertNotIn("'code'", str(answer))
 
     def strike(self, board: str, user: str, value: int, method: str = "PUT") -> Document:
-        found = eventually(lambda: [score for score in self.node.on(board, f"GET /scores/{user}")["scores"] if score["score"] == value])
+        self.node.catch_up("feed")
+        found = [score for score in self.node.on(board, f"GET /scores/{user}")["scores"] if score["score"] == value]
         result = self.node.on(board, f"{method} /strikes/{found[0]['id']}")
         self.assertTrue(result.get("changed"), result)
         return result
@@ -112,7 +112,8 @@ class Strikes(LevelTest):
         def leaders() -> list[str]:
             events = self.node.ask("GET", "/v1/events?leaderboard=only&type=level.leader_changed")["events"]
             return [event["data"]["user"] for event in events if not event["data"].get("window")]
-        eventually(lambda: leaders() == ["bob", "eve", "eve", "bob", "eve"])
+        self.node.catch_up("due_work", "feed")
+        self.assertEqual(leaders(), ["bob", "eve", "eve", "bob", "eve"])
 
     def test_nothing_from_before_a_clear_returns(self) -> None:
         self.create("cleared", **TRIAL, **DAYS)

@@ -48,11 +48,10 @@ class LevelOutcomes(DisplayTest):
         self.start()
 
     def events(self, kind: str, count: int) -> list[Document]:
-        def read() -> list[Document]:
-            return [event["data"] for event in self.do("GET", f"/v1/events?type={kind}&limit=1000")["events"]]
-
-        eventually(lambda: len(read()) >= count)
-        return read()
+        self.node.catch_up("due_work", "feed")
+        found = [event["data"] for event in self.do("GET", f"/v1/events?type={kind}&limit=1000")["events"]]
+        self.assertGreaterEqual(len(found), count)
+        return found
 
     def leads(self, count: int, kind: str = "level.leader_changed") -> list[tuple[str, str | None]]:
         return [(data["user"], data.get("previous_leader", {}).get("user")) for data in self.events(kind, count)]
@@ -126,7 +125,8 @@ class LevelOutcomes(DisplayTest):
         self.assertEqual(self.leads(8)[7:], [("bob", "a")])
         for user in ("a", "bob"):
             self.send("DELETE", f"/v1/users/{user}")
-            eventually(lambda name=user: f'"{name}"' not in json.dumps(self.do("GET", "/v1/events")))  # type: ignore[misc]
+            self.node.catch_up("feed", "retention")
+            self.assertNotIn(f'"{user}"', json.dumps(self.do("GET", "/v1/events")))
         self.assertEqual(self.leads(2), [("eve", None), ("cid", None)])
         query = """SELECT details FROM history_events_1 WHERE project = ? AND type IN ('l', 'L') AND type NOT IN ('c', 'k')
                    AND substr(details, length(details) - 29) = ?"""
@@ -163,6 +163,7 @@ class LevelOutcomes(DisplayTest):
         self.do("PUT", "/v1/players/ann", {"name": "Annie"})
         self.drive("ann", "oval", 10)
         self.drive("ann", "alps", 90)
+        # Polls, to show that webhooks are sent by themselves.
         eventually(lambda: len(chat.posts["slack"]) == 2)
         self.drive("bob", "alps", 80)
         self.drive("ann", "oval", 9)
@@ -211,17 +212,20 @@ class InACluster(ConfiguredTest):
         cluster.open()
         key = cluster.administer("POST /projects/default/keys", {"name": "test", "scopes": ["admin", "write", "read"]})["key"]
         clients = connect()
-        eventually(lambda: "code" not in clients[0].ask("POST /v1/leaderboards", TRIAL))
+        cluster.catch_up("access", "placement")
+        self.assertNotIn("code", clients[0].ask("POST /v1/leaderboards", TRIAL))
         submit(clients[0], "ann", 100)
         for score, client in zip((99, 98), clients, strict=True):
             self.assertEqual(submit(client, "ann", score), record(score, score + 1))
         submit(clients[0], "bob", 50)
-        eventually(lambda: "previous_leader" in str(clients[0].ask("GET /v1/events?type=level.leader_changed")))
+        cluster.catch_up("feed")
+        self.assertIn("previous_leader", str(clients[0].ask("GET /v1/events?type=level.leader_changed")))
         count = run(cluster.tools / "psql", "-XAtqc", "SELECT count(*) FROM history_scores('default')", cluster.settings(0)["history"])
         self.assertEqual(count.strip(), "4")
         clients[0].ask("DELETE /v1/users/ann")
-        eventually(lambda: '"ann"' not in json.dumps(clients[0].ask("GET /v1/events")["events"]))
-        eventually(lambda: "user.erased" in cluster.subjects())
+        cluster.catch_up("feed", "retention", "deliveries")
+        self.assertNotIn('"ann"', json.dumps(clients[0].ask("GET /v1/events")["events"]))
+        self.assertIn("user.erased", cluster.subjects())
         self.assertNotIn("level.", cluster.subjects())
         submit(clients[0], "bob", 49)
         cluster.levels = "on"
@@ -229,4 +233,5 @@ class InACluster(ConfiguredTest):
         for client in connect():
             self.assertEqual(submit(client, "bob", 49), record(49, 50))
             self.assertEqual(submit(client, "bob", 48), record(48, 49))
-        eventually(lambda: "level.score_changed" in cluster.subjects())
+        cluster.catch_up("feed", "deliveries")
+        self.assertIn("level.score_changed", cluster.subjects())

@@ -55,7 +55,8 @@ class LevelPages(DisplayTest):
         self.do("POST", f"{BOARD}/seasons/end?window=weekly")
         self.assertIn("hidden", last_column("score.changed"))
         self.assertIn("level", last_column("level.settled"))
-        eventually(lambda: last_column("level.score_changed,standings.settled") == {"level", "track:alps", "track:oval", "overall"})
+        self.node.catch_up("due_work", "feed")
+        self.assertEqual(last_column("level.score_changed,standings.settled"), {"level", "track:alps", "track:oval", "overall"})
 
     def test_forms_bound_retire_clear_and_add_a_level(self) -> None:
         def level(*fields: str) -> list[object]:

@@ -7,7 +7,7 @@ from typing import Any
 from fixtures.command import laurel
 from laureld import PROGRAMS, Document
 from restartable import DAY, BoardTest
-from waiting import PATIENCE, eventually
+from waiting import PATIENCE
 
 MEDALS = [{"name": "gold", "rank": 1, "dimension": "track"}, {"name": "silver", "rank": 2, "dimension": "track"}]
 CUPS = [{"name": "cup", "rank": 1, "standings": True}, {"name": "plate", "rank": 2, "standings": True}]
@@ -39,11 +39,8 @@ class LevelRewards(BoardTest):
         return {place["user"]: place["rank"] for place in self.do("GET /result", **ranking(where))["places"]}
 
     def events(self, kind: str, count: int) -> list[Document]:
-        def read() -> list[Document]:
-            return list(self.node.ask("GET", f"/v1/events?leaderboard={self.board}&type={kind}&limit=1000")["events"])
-
-        eventually(lambda: len(read()) >= count)
-        found = read()
+        self.node.catch_up("due_work", "feed")
+        found = self.node.ask("GET", f"/v1/events?leaderboard={self.board}&type={kind}&limit=1000")["events"]
         self.assertEqual((len(found), len({event["id"] for event in found})), (count, count))
         return [event["data"] for event in found]
 
@@ -104,7 +101,8 @@ class LevelRewards(BoardTest):
         for _ in range(2):
             self.next_day()
             self.race("t0", ann=1)
-        eventually(lambda: self.claims("t79", "eve") + self.claims(OVERALL, "eve") == ["claims_held"] * 2)
+        self.node.catch_up("due_work")
+        self.assertEqual(self.claims("t79", "eve") + self.claims(OVERALL, "eve"), ["claims_held"] * 2)
         self.do("PUT /hidden/eve")
         self.node.restart(orderly=True)
         self.do("POST /result/confirm", **DAY)
@@ -164,7 +162,8 @@ class LevelRewards(BoardTest):
             self.assertEqual([self.places("alps"), self.places(OVERALL)], [{"bob": 2, "cid": 3}] * 2)
             self.node.restart(orderly=orderly)
         self.assertEqual(self.claims("alps", "ida bob") + self.claims(OVERALL, "ida bob"), ["no_reward", "silver", "no_reward", "plate"])
-        eventually(lambda: "ida" not in str(self.events("level.settled", 2) + self.events("standings.settled", 1)))
+        self.node.catch_up("feed", "retention")
+        self.assertNotIn("ida", str(self.events("level.settled", 2) + self.events("standings.settled", 1)))
         (pseudonym,) = self.erased_places()
         self.assertEqual([self.erased_places(**ranking(where)) for where in ("bay", OVERALL)], [{pseudonym: 1}] * 2)
         self.do(f"PUT /hidden/{pseudonym}")

@@ -15,7 +15,7 @@ from fixtures.guest_sessions import SUM, UPDATE, WEEKLY, GuestTest
 from guests import SIGN_IN, id_token
 from laureld import PROGRAMS
 from processes import run
-from waiting import PATIENCE, eventually
+from waiting import PATIENCE
 
 BOARD = "/v1/leaderboards/{id}"
 CLOSED = "window=week&season=2031-W10"
@@ -117,12 +117,14 @@ class LinkedAccounts(GuestTest):
         self.node.ask("POST", f"/v1/leaderboards/all/rewards/{user}/claim?{CLOSED}", once="claim")
         self.node.on("all", "PUT /hidden/rival")
         self.play(guest, "all", 2)
-        eventually(lambda: len(self.node.on("all", f"GET /scores/{user}")["scores"]) == 2)
+        self.node.catch_up("feed")
+        self.assertEqual(len(self.node.on("all", f"GET /scores/{user}")["scores"]), 2)
         values = {"id": "all", "slug": "all", "key": "once", "score": self.node.on("all", f"GET /scores/{user}")["scores"][0]["id"]}
         self.node.on("all", f"PUT /strikes/{values['score']}")
         self.node.ask("POST", UPDATE, {"leaderboard": "all", "user": user, "score": 1, "attachment": "e30=", "dimensions": {"track": "a"}},
                       key=guest["token"], once="once")
-        eventually(lambda: len(self.node.on("all", f"GET /scores/{user}")["scores"]) == 3)
+        self.node.catch_up("feed")
+        self.assertEqual(len(self.node.on("all", f"GET /scores/{user}")["scores"]), 3)
         circle = self.node.ask("POST", "/v1/circles", {"name": "Office", "owner": "pal"})
         values |= {"other": "pal", "circle": circle["id"], "invitation_code": circle["invitation_code"],
                    "friend_code": self.node.ask("POST", "/v1/players/pal/friend-code")["friend_code"]}
@@ -176,9 +178,11 @@ class LinkedAccounts(GuestTest):
         self.assertEqual(self.play(self.sign_in() | {"user": "_club:sam"}, "second")["code"], "foreign_user")
         friends = self.node.on("second", "POST /ranks", {"users": ["_club:sam", "_club:none"]}, key=self.key)
         self.assertEqual((friends["linked"], friends["not_found"]), ({"_club:sam": guest["user"]}, ["_club:none"]))
-        eventually(lambda: self.events("leaderboard=second&type=score.changed"))
+        self.node.catch_up("feed")
+        self.assertTrue(self.events("leaderboard=second&type=score.changed"))
         replay = self.node.on("second", "POST /replays", {"without_users": ["_club:sam"]})["id"]
-        eventually(lambda: self.node.on("second", f"GET /replays/{replay}")["state"] == "ready")
+        self.node.catch_up("feed", "replays")
+        self.assertEqual(self.node.on("second", f"GET /replays/{replay}")["state"], "ready")
         self.assertEqual(self.node.on("second", f"GET /replays/{replay}")["comparison"]["new_total"], 0)
 
     def test_a_ban_lasts_until_each_of_its_causes_is_lifted(self):

@@ -29,6 +29,7 @@ class LocalCluster(unittest.TestCase):
             game, operator = (self.enterContext(contextlib.closing(Client(port, (folder / f"node-1/{name}.key").read_text().strip())))
                               for port, name in [(http, "admin"), (admin, "operator")])
             self.assertNotIn("code", game.ask("POST /v1/leaderboards", {"id": "race"}))
+            # Polls, to show that the feed runs by itself.
             eventually(lambda: game.ask("GET /v1/events")["events"])
             eventually(lambda: operator.ask("GET /admin/v1/backup/status")["state"] == "ok")
             self.assertEqual(operator.ask("GET /admin/v1/projects/demo")["id"], "demo")

@@ -99,8 +99,9 @@ class MemberAccess(ConfiguredTest):
         access = self.access(developer["token"])
         self.assertEqual(self.code("POST /v1/leaderboards", access, {"id": "race", **SUM}), "ok")
         self.assertEqual(self.ask("GET", "/v1/leaderboards/race")["status"], 404)
-        eventually(lambda: ("leaderboard.create", f"member {developer['member']}") in
-                   [(entry["action"], entry["actor"]) for entry in self.call("GET /admin/v1/audit", self.owner)["items"]])
+        self.node.catch_up("access")
+        self.assertIn(("leaderboard.create", f"member {developer['member']}"),
+                      [(entry["action"], entry["actor"]) for entry in self.call("GET /admin/v1/audit", self.owner)["items"]])
         self.assertEqual({status(access, request) for request in ("GET /v1/leaderboards/race/live", "GET /admin/v1/me")}, {401})
         altered = [access[:index] + "AB"[access[index] == "A"] + access[index + 1:] for index in range(len(access) - 1)]
         self.assertEqual({status(token) for token in (*altered, access[:-4], developer["token"])}, {401})

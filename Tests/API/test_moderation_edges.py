@@ -73,7 +73,8 @@ class ModerationEdges(StrikeTest):
         for change, words in ({"operator": "count"}, "no longer flag"), ({"order": "asc"}, "hide every score below 500"):
             columns = [SUM["columns"][0] | change]
             self.assertIn(words, self.do("flip", "POST /replays", {"columns": columns})["rule_warnings"][0])
-        eventually(lambda: "hide every score below 500" in self.page("leaderboards/flip/replay"))
+        self.node.catch_up("feed", "replays")
+        self.assertIn("hide every score below 500", self.page("leaderboards/flip/replay"))
         path = self.replay("flip", columns=columns)
         self.assertIn("above 500", self.do("flip", f"GET {path}")["rule_warnings"][0])
 
@@ -89,7 +90,8 @@ class ModerationEdges(StrikeTest):
             self.submit("trial", "eve", count)
             answer = self.do("trial", "POST /rules/try", {"rules": [{"rule": "beyond", "score": 4}]})
             self.assertTrue(answer["checked"] == count or not answer["complete"], answer)
-        eventually(lambda: self.do("trial", "POST /rules/try", {"rules": [{"rule": "pace", "scores": 4}]})["complete"])
+        self.node.catch_up("feed")
+        self.assertTrue(self.do("trial", "POST /rules/try", {"rules": [{"rule": "pace", "scores": 4}]})["complete"])
 
     def test_a_removed_player_can_be_banned(self) -> None:
         self.play("gone", 5)
@@ -142,18 +144,21 @@ class ModerationEdges(StrikeTest):
 
         def restore(dump: str, state: str, score: int) -> None:
             self.sql("UPDATE history_replays SET progress = ?, revision = revision + 1 WHERE leaderboard = 'dumped'", dump)
-            eventually(lambda: self.do("dumped", f"GET {path}")["state"] == state)
+            self.node.catch_up("feed", "replays")
+            self.assertEqual(self.do("dumped", f"GET {path}")["state"], state)
             self.assertEqual(self.scores("dumped"), {"eve": score})
 
         self.play("dumped", 30, 31)
         path = self.replay("dumped", columns=[{"operator": "sum"}])
         adopted = progress()
         self.do("dumped", f"POST {path}/undo")
-        eventually(lambda: self.do("dumped", f"GET {path}")["state"] == "ready")
+        self.node.catch_up("feed", "replays")
+        self.assertEqual(self.do("dumped", f"GET {path}")["state"], "ready")
         ready = progress()
         restore(adopted, "ready", 31)
         self.do("dumped", f"POST {path}/adopt")
-        eventually(lambda: self.do("dumped", f"GET {path}")["state"] == "adopted")
+        self.node.catch_up("feed", "replays")
+        self.assertEqual(self.do("dumped", f"GET {path}")["state"], "adopted")
         restore(ready, "adopted", 61)
         restore(json.dumps(json.loads(adopted) | {"isExchanging": True}), "adopted", 61)
 
@@ -183,7 +188,8 @@ class ModerationEdges(StrikeTest):
                 self.submit(board, user, score)
         self.node.restart(orderly=True)
         self.node.ask("PUT", "/v1/hidden/boss")
-        eventually(lambda: announced() == boards)
+        self.node.catch_up("due_work", "feed")
+        self.assertEqual(announced(), boards)
         self.node.restart(orderly=False)
         for board in boards:
             self.assertEqual(self.scores(board), {"heir": 8})
@@ -250,7 +256,8 @@ class ModerationEdges(StrikeTest):
         path = self.replay("absent", without_users=["eve"])
         self.end_week("absent")
         self.do("absent", f"POST {path}/undo")
-        eventually(lambda: self.do("absent", f"GET {path}")["state"] == "ready")
+        self.node.catch_up("feed", "replays")
+        self.assertEqual(self.do("absent", f"GET {path}")["state"], "ready")
         for method in ("PUT", "DELETE"):
             self.strike("absent", score, method)
         self.assertEqual((self.scores("absent"), self.scores("absent", **W10)), ({"eve": 50, "bob": 4}, {"bob": 4}))
@@ -266,7 +273,8 @@ class ModerationEdges(StrikeTest):
         for method, user in ("PUT", "mal"), ("PUT", "max"), ("DELETE", "mal"):
             self.node.restart(orderly=True)
             self.node.ask(method, f"/v1/hidden/{user}")
-        eventually(lambda: leaders() == ["mal", "max", "bob", "mal"])
+        self.node.catch_up("due_work", "feed")
+        self.assertEqual(leaders(), ["mal", "max", "bob", "mal"])
 
     def test_an_exchange_leaves_idle_times_alone(self) -> None:
         self.play("idle", 5, now=WEEKS["now"], expire={"idle_days": 3})
@@ -274,7 +282,8 @@ class ModerationEdges(StrikeTest):
         path = self.replay("idle", without_users=["eve"])
         self.do("idle", "POST /clock", seconds=86400)
         self.do("idle", f"POST {path}/undo")
-        eventually(lambda: self.node.ask("GET", "/v1/events?leaderboard=idle&type=entry.expired")["events"])
+        self.node.catch_up("due_work", "feed", "replays")
+        self.assertTrue(self.node.ask("GET", "/v1/events?leaderboard=idle&type=entry.expired")["events"])
 
     def test_joining_a_group_without_an_entry_does_not_expire_the_entry_that_returns(self) -> None:
         (score,) = self.play("joined", 5, now=WEEKS["now"], expire={"idle_days": 3}, dimensions=["clan"], groups=[{"dimension": "clan"}])
@@ -286,7 +295,8 @@ class ModerationEdges(StrikeTest):
         path = self.replay("joined", without_users=["eve"])
         self.do("joined", "PUT /memberships/eve", group="owls")
         self.do("joined", f"POST {path}/undo")
-        eventually(lambda: self.do("joined", f"GET {path}")["state"] == "ready")
+        self.node.catch_up("feed", "replays")
+        self.assertEqual(self.do("joined", f"GET {path}")["state"], "ready")
         self.do("joined", "POST /clock", seconds=1)
         self.assertEqual(self.scores("joined"), {"eve": 5}, "after the undo")
 
@@ -298,7 +308,8 @@ class ModerationEdges(StrikeTest):
         changes = {"columns": [{**SUM["columns"][0], "operator": "best"}], "closed_results": True, "rewards": []}
         started = self.do("winners", "POST /replays", changes)
         self.assertEqual(started["also_changes"], ["rewards"])
-        comparison = eventually(lambda: self.do("winners", f"GET /replays/{started['id']}").get("comparison"))
+        self.node.catch_up("feed", "replays")
+        comparison = self.do("winners", f"GET /replays/{started['id']}")["comparison"]
         self.assertEqual([change for ranking in comparison["rankings"] for change in ranking["reward_changes"]], [
             {"user": "eve", "reward": "gold", "new_reward": None, "claimed": True},
             {"user": "bob", "reward": None, "new_reward": "gold", "claimed": False}])

@@ -31,8 +31,9 @@ class Outlets(ConfiguredTest):
     def subscribe(self, path: str, *types: str, **more: object) -> str:
         return f"{ENDPOINTS}/{self.ask('POST', ENDPOINTS, {'url': self.url + path, 'types': types, **more})['id']}"
 
-    def wait_for_delivery(self, endpoint: str, text: str) -> None:
-        eventually(lambda: text in json.dumps(self.ask("GET", f"{endpoint}/deliveries")))
+    def assert_delivery(self, endpoint: str, text: str) -> None:
+        self.node.catch_up("feed", "deliveries")
+        self.assertIn(text, json.dumps(self.ask("GET", f"{endpoint}/deliveries")))
 
     def lead(self, count: int) -> None:
         """Each score takes the lead, for all time and in the week. Then the week ends."""
@@ -40,7 +41,8 @@ class Outlets(ConfiguredTest):
         for first in range(0, count, 50):
             updates = [{"leaderboard": "race", "user": f"u{score}", "score": score} for score in range(first, first + 50)]
             self.assertNotIn("code", self.ask("POST", "/v1/scores/update", {"updates": updates}))
-        eventually(lambda: self.ask("GET", f"/v1/events?user=u{count - 1}")["events"])
+        self.node.catch_up("feed")
+        self.assertTrue(self.ask("GET", f"/v1/events?user=u{count - 1}")["events"])
         self.assertNotIn("code", self.ask("POST", "/v1/leaderboards/race/seasons/end?window=weekly"))
 
     def test_a_seasons_end_overtakes_a_full_queue_and_nothing_is_lost(self) -> None:
@@ -48,7 +50,8 @@ class Outlets(ConfiguredTest):
         self.start(ALLOW)
         endpoint = self.subscribe("/held", "top.entered", "season.closed")
         self.lead(800)
-        closed = eventually(lambda: self.ask("GET", "/v1/events?type=season.closed")["events"])[0]
+        self.node.catch_up("due_work", "feed")
+        closed = self.ask("GET", "/v1/events?type=season.closed")["events"][0]
         eventually(lambda: "code" not in self.ask("GET", f"{endpoint}/deliveries/{closed['id']}"))
         self.receiver.wait("/held", 1)
         self.running.close()
@@ -72,7 +75,8 @@ class Outlets(ConfiguredTest):
         self.ask("POST", "/v1/leaderboards", {"id": "quiz"})
         self.receiver.wait("/", 1)
         self.receiver.released.set()
-        eventually(lambda: "evt_" not in json.dumps(self.ask("GET", f"{held}/deliveries?state=waiting")))
+        self.node.catch_up("feed", "deliveries")
+        self.assertNotIn("evt_", json.dumps(self.ask("GET", f"{held}/deliveries?state=waiting")))
         ids = [message["id"] for message in self.receiver.messages["/held"]]
         self.assertEqual(len(ids), len(set(ids)), "no request had to time out")
 
@@ -82,7 +86,8 @@ class Outlets(ConfiguredTest):
         endpoint = self.subscribe("/busy", "leaderboard.created")
         self.subscribe("/", "leaderboard.created", leaderboards=["quiz*"])
         self.ask("POST", "/v1/leaderboards", {"id": "race"})
-        eventually(lambda: self.ask("GET", endpoint).get("failing_since"))
+        self.node.catch_up("feed", "deliveries")
+        self.assertTrue(self.ask("GET", endpoint).get("failing_since"))
         self.start(ALLOW)
         for count in (1, 2):
             self.ask("POST", "/v1/leaderboards", {"id": f"quiz{count}"})
@@ -105,7 +110,7 @@ class Outlets(ConfiguredTest):
             self.start(ALLOW, *settings, SSL_CERT_FILE=str(variable), https_proxy="unusable://", no_proxy="", NO_PROXY="")
             endpoint = self.subscribe("/", "leaderboard.created", leaderboards=[board])
             self.ask("POST", "/v1/leaderboards", {"id": board})
-            self.wait_for_delivery(endpoint, expected)
+            self.assert_delivery(endpoint, expected)
         self.running.close()
         refused = subprocess.run([PROGRAMS / "laureld", "--http=127.0.0.1:0", "--data-dir=other", f"--set=outbound-authority={key}"],
                                  cwd=self.folder, capture_output=True, text=True, timeout=PATIENCE, check=False)
@@ -137,18 +142,19 @@ class Outlets(ConfiguredTest):
         cluster.stream("CREATE.rare", {"name": "rare", "max_bytes": 1 << 20, "sources": [source]})
         cluster.stream_bytes *= 2
         cluster.restart()
-        eventually(lambda: info(name)["config"]["max_bytes"] == cluster.stream_bytes)
+        cluster.catch_up("feed", "deliveries")
         self.assertEqual(info(name)["config"], own | {"max_bytes": cluster.stream_bytes})
         eventually(lambda: info("rare")["state"]["messages"] == 8)
         scores = {"subjects_filter": "lrl.twin0.events.default.score.changed"}
-        eventually(lambda: [*cluster.stream(f"INFO.{name}", scores)["state"].get("subjects", {}).values()] == [600])
+        self.assertEqual([*cluster.stream(f"INFO.{name}", scores)["state"].get("subjects", {}).values()], [600])
 
         # A flood of several times the stream's size displaces only scores.
         client = self.enterContext(contextlib.closing(Client(cluster.ports[0], key)))
         for score in range(2, 9):
             flood = [update | {"score": score, "metadata": {"padding": "x" * 500}} for update in updates]
             self.assertNotIn("code", client.ask("POST /v1/scores/update", {"updates": flood}))
-        eventually(lambda: info(name)["state"]["last_seq"] > 4800)
+        cluster.catch_up("feed", "deliveries")
+        self.assertGreater(info(name)["state"]["last_seq"], 4800)
         counts = cluster.stream(f"INFO.{name}", {"subjects_filter": ">"})["state"]["subjects"]
         self.assertLess(counts[scores["subjects_filter"]], 4000)
         self.assertEqual(counts.get("lrl.twin0.events.default.leaderboard.created"), 8)

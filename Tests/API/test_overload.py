@@ -8,7 +8,7 @@ import time
 from client import LENGTH, Client
 from configured import ConfiguredTest
 from laureld import Document
-from waiting import PATIENCE, eventually
+from waiting import PATIENCE
 
 SUBMIT = "POST /v1/scores/update"
 # Each score changes 20 rankings, so that Python can outpace the node.
@@ -35,7 +35,7 @@ class OverloadTests(ConfiguredTest):
         self.start("history=off")
         self.ask("POST", "/v1/leaderboards", BOARD)
         other = self.client(self.ask("POST", "/admin/v1/projects/default/keys", {"name": "other", "scopes": ["read", "write"]})["key"])
-        eventually(lambda: "entries" in other.ask("GET /v1/leaderboards/xp/top"))
+        self.assertIn("entries", other.ask("GET /v1/leaderboards/xp/top"))
         short = other.encode(SUBMIT, {"updates": SCORES}, self.key)
         general = short.replace(b"\r\n", b"\r\nContent-Encoding: identity\r\n", 1)
         flood = self.enterContext(selectors.DefaultSelector())

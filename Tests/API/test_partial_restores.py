@@ -72,7 +72,8 @@ class Leaderboards(BoardTest):
         self.play(**scores)
 
     def strike(self, user: str, score: int) -> str:
-        (found,) = eventually(lambda: [each for each in self.do(f"GET /scores/{user}")["scores"] if each["score"] == score])
+        self.node.catch_up("feed")
+        (found,) = [each for each in self.do(f"GET /scores/{user}")["scores"] if each["score"] == score]
         self.do(f"PUT /strikes/{found['id']}")
         return str(found["id"])
 
@@ -153,7 +154,8 @@ class Leaderboards(BoardTest):
         self.assertEqual(state(), before)
         self.assertEqual([self.claim("ann"), self.claim("bob")], ["already_claimed", "silver"])
         events = "/v1/events?leaderboard=whole&type=leaderboard.created"
-        eventually(lambda: [event["data"].get("restored") for event in self.node.ask("GET", events)["events"]] == [None, True])
+        self.node.catch_up("feed")
+        self.assertEqual([event["data"].get("restored") for event in self.node.ask("GET", events)["events"]], [None, True])
         audit = [(entry["action"], entry["target"]) for entry in self.node.administer("GET", "/audit?limit=3", {})["items"]]
         self.assertEqual(audit, [("project.restore", "play"), ("leaderboard.restore", "play/whole"), ("project.restore", "play")])
 
@@ -440,7 +442,7 @@ class Archives(ConfiguredTest):
         self.start()
         self.ask("POST", "/v1/leaderboards", {"id": "race"})
         self.start(f"backup={self.folder}/archive")
-        eventually(has_base)
+        eventually(has_base, costly=True)
         (self.folder / f"tmp/laurel-download-{os.getuid()}-killed/backup").mkdir(parents=True)
         with mock.patch.dict(os.environ, TMPDIR=str(self.folder / "tmp")):
             self.assertIn("1 replaced", restore("--replace"))

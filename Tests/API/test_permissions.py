@@ -5,7 +5,6 @@ import base64
 from laureld import Document
 from player_tokens import SECRET, token
 from restartable import NodeTest
-from waiting import eventually
 
 RULES: Document = {"windows": [{"name": "long", "from": "2020-01-01T00:00:00Z", "until": "2099-01-01T00:00:00Z"}], "dimensions": ["clan"],
                    "tournament": {}, "groups": [{"dimension": "clan"}], "rewards": [{"name": "medal", "rank": 1}]}
@@ -53,7 +52,7 @@ class Permissions(NodeTest):
         settings = {"player_tokens": {"keys": keys}, "authoritative_leaderboards": ["ranked"]}
         self.node.administer("PATCH", "/projects/default/settings", settings)
         ann, missing = token("ann"), "missing_scope"
-        eventually(lambda: "leaderboards" in self.node.ask("GET", "/v1/leaderboards", key=ann))
+        self.assertIn("leaderboards", self.node.ask("GET", "/v1/leaderboards", key=ann))
         for board, user, code in [("cup", "ann", None), ("cup", "bob", "foreign_user"), ("ranked", "ann", "foreign_leaderboard")]:
             with self.subTest(board=board, user=user):
                 self.expect(self.outcomes(board, user, ann), playing=code, administering=missing, testing=missing)

@@ -106,8 +106,10 @@ class InSQLite(unittest.TestCase):
     def test_a_crowd_loses_the_oldest_scores_and_that_is_reported(self) -> None:
         self.found("flood", history_bytes=400_000)
         self.submit(["early"])
-        (early,) = eventually(lambda: self.scores("early"))
+        self.server.catch_up("feed")
+        (early,) = self.scores("early")
         self.submit([f"u{number % 400}" for number in range(3600)] + ["late"], size=200)
+        # Polls, to show that the history is trimmed by itself.
         eventually(lambda: self.scores("late") and self.size() <= 400_000)
         self.assertEqual((self.trimmed(), self.scores("early")), ({"scores"}, []))
         stored = int(self.sql("history", "SELECT SUM(length(texts)) FROM history_blocks_1 WHERE project = 'flood'"))
@@ -118,14 +120,16 @@ class InSQLite(unittest.TestCase):
         self.assertIn("plan's limit", self.ask(f"PUT /v1/leaderboards/xp/strikes/{early['id']}?user=early")["detail"])
         replay = self.ask("POST /v1/leaderboards/xp/replays", {"columns": [SUM["columns"][0] | {"operator": "best"}]})
         self.assertIn("id", replay)
-        eventually(lambda: "earlier scores are missing" in str(self.ask(f"GET /v1/leaderboards/xp/replays/{replay['id']}")))
+        self.server.catch_up("feed", "replays")
+        self.assertIn("earlier scores are missing", str(self.ask(f"GET /v1/leaderboards/xp/replays/{replay['id']}")))
 
     def test_a_flood_pushes_out_only_its_own_events(self) -> None:
         # In the second game, every other score changes the leader.
         for name, flood, size in ("scores", ["eve"] * 3600, 200), ("leaders", ["eve", "max", "max", "eve"] * 1000, 0):
             self.found(name, history_bytes=400_000)
             self.submit(["early"])
-            (early,) = eventually(lambda: self.scores("early"))
+            self.server.catch_up("feed")
+            (early,) = self.scores("early")
             self.submit([*flood, "late"], size)
             eventually(lambda: self.scores("late") and self.trimmed() and self.size() <= 400_000)
             self.assertEqual(self.scores("early"), [early])
@@ -137,11 +141,13 @@ class InSQLite(unittest.TestCase):
         for number in range(130):
             self.ask("POST /v1/leaderboards", {"id": f"b{number}"})
             self.ask(f"DELETE /v1/leaderboards/b{number}")
-        eventually(lambda: len(self.ask("GET /v1/events?type=leaderboard.deleted&limit=1000")["events"]) == 130)
+        self.server.catch_up("feed")
+        self.assertEqual(len(self.ask("GET /v1/events?type=leaderboard.deleted&limit=1000")["events"]), 130)
         before = self.size()
         self.assertGreater(int(self.sql("history", "SELECT block_bytes FROM history_sizes WHERE project = 'erasure'")), 80_000)
         self.ask("DELETE /v1/users/leaver")
-        eventually(lambda: self.size() < before - 80_000)
+        self.server.catch_up("feed", "retention")
+        self.assertLess(self.size(), before - 80_000)
         self.limit(history_bytes=20_000)
         eventually(lambda: 10_000 < self.size() <= 20_000)
         self.assertIn("events", self.trimmed())
@@ -149,12 +155,14 @@ class InSQLite(unittest.TestCase):
     def test_every_part_is_freed_and_a_neighbour_keeps_its_own(self) -> None:
         self.found("neighbour")
         self.submit(["ann"])
-        eventually(lambda: self.scores("ann"))
+        self.server.catch_up("feed")
+        self.assertTrue(self.scores("ann"))
         counts = [f"SELECT COUNT(*) FROM history_{table}" for table in ("players", "deliveries", "attempts")]
         before = [self.sql("history", count) for count in counts]
         self.found("parts")
         self.submit([f"u{number}" for number in range(50)])
-        eventually(lambda: self.scores("u49"))
+        self.server.catch_up("feed")
+        self.assertTrue(self.scores("u49"))
         self.sql("history", "INSERT INTO history_spreads VALUES ('parts', 'xp', 1, 1, '1')")
         for state in ("waiting", "failed"):
             self.sql("history", "INSERT INTO history_deliveries (project, endpoint, event, type, leaderboard, queued_at, state, attempts)"
@@ -169,7 +177,8 @@ class InSQLite(unittest.TestCase):
         self.limit(history_bytes=None)
         self.ask("POST /v1/leaderboards", {"id": "xp", **SUM})
         self.submit(["again"] * 200)
-        eventually(lambda: self.scores("again"))
+        self.server.catch_up("feed")
+        self.assertTrue(self.scores("again"))
 
     def test_an_older_project_over_its_limit_works_for_30_days(self) -> None:
         def is_accepted(user: str) -> bool:

@@ -59,7 +59,8 @@ class Erasure(DataTest):
         self.play()
         replay = f"{CUP}/replays/" + self.ask("POST", f"{CUP}/replays", {"without_users": [LEAVER]})["id"]
         self.ask("POST", f"{replay}/adopt")
-        eventually(lambda: self.ask("GET", replay)["state"] == "adopted")
+        self.node.catch_up("feed", "replays")
+        self.assertEqual(self.ask("GET", replay)["state"], "adopted")
         self.restart()
         cup = self.ask("GET", f"/v1/users/{LEAVER}/export")["leaderboards"][0]
         self.assertIsNotNone(cup["excluded_until"])
@@ -67,8 +68,9 @@ class Erasure(DataTest):
         self.ask("DELETE", f"/v1/users/{LEAVER}")
         self.laurel("backup", "backup")
         self.assert_only_bob_is_in("backup")
-        eventually(lambda: self.ask("GET", "/v1/events?type=user.erased")["events"])
-        eventually(lambda: "leaver" not in self.dump("history"))
+        self.node.catch_up("feed", "replays", "retention")
+        self.assertTrue(self.ask("GET", "/v1/events?type=user.erased")["events"])
+        self.assertNotIn("leaver", self.dump("history"))
 
     def test_a_node_scrubs_closed_seasons_that_nobody_loads(self) -> None:
         self.play()
@@ -91,7 +93,8 @@ class Erasure(DataTest):
         self.start()
         self.key = key
         self.ask("PUT", "/v1/hidden/steam%2F42")
-        eventually(lambda: self.audit("player.hide")[0] == "game/a player")
+        self.node.catch_up("access", "feed", "retention")
+        self.assertEqual(self.audit("player.hide")[0], "game/a player")
         self.assertEqual(self.audit("player.hide")[1:], ["game/bob", "game/steam%2F42"])
 
     def test_without_a_history_an_erasure_fails_until_the_audit_log_is_redacted(self) -> None:
@@ -109,6 +112,7 @@ class Erasure(DataTest):
             for board, progress in (("race", f'{{"withoutUsers":["{LEAVER}'), ("cup", "?")):
                 database.execute("INSERT INTO history_replays VALUES ('game', ?, 'r', 1, '', NULL, ?)", (board, progress))
         self.ask("DELETE", f"/v1/users/{LEAVER}")
+        # Polls, to show that an erasure finishes by itself.
         eventually(lambda: self.ask("GET", "/v1/events?type=user.erased")["events"])
         eventually(lambda: "leaver" not in self.dump("history"))
 
@@ -121,11 +125,13 @@ class Export(DataTest):
         self.ask("PUT", f"{RACE}/rules", {"rules": [{"rule": "beyond", "score": 500, "then": "hide"}]})
         self.submit("race", LEAVER, 900)
         path = f"/v1/events?user={LEAVER}&type=score.changed&leaderboard=race"
-        cheat = eventually(lambda: self.ask("GET", path)["events"][1:])[0]["id"]
+        self.node.catch_up("feed")
+        cheat = self.ask("GET", path)["events"][1]["id"]
         self.ask("PUT", f"{RACE}/strikes/{cheat}")
         self.ask("PUT", f"/v1/hidden/{LEAVER}")
         self.ask("PATCH", RACE, {"windows": []})
-        eventually(lambda: len(self.ask("GET", "/v1/events?type=score.struck,user.hidden,reward.claimed")["events"]) == 3)
+        self.node.catch_up("feed")
+        self.assertEqual(len(self.ask("GET", "/v1/events?type=score.struck,user.hidden,reward.claimed")["events"]), 3)
         self.restart()
 
         export = self.ask("GET", f"/v1/users/{LEAVER}/export")
@@ -146,7 +152,8 @@ class Export(DataTest):
         self.assertEqual(self.audit("player.export"), [f"game/{LEAVER}"] * 3)
 
         self.ask("DELETE", f"/v1/users/{LEAVER}")
-        eventually(lambda: "leaver" not in self.dump("history"))
+        self.node.catch_up("feed", "retention")
+        self.assertNotIn("leaver", self.dump("history"))
         export = self.ask("GET", f"/v1/users/{LEAVER}/export")
         self.assertEqual([name for name, value in export.items() if value], ["user", "project", "exported_at"])
         self.laurel("backup", "backup")
@@ -172,7 +179,7 @@ class Export(DataTest):
             events = self.ask("GET", "/v1/users/ann/export")["events"]
             return [event["data"]["score"] for event in events if event["type"] == "score.changed"]
 
-        eventually(lambda: scores()[-1:] == [1199])
+        self.node.catch_up("feed")
         self.assertEqual(scores(), list(range(1200)))
 
 
@@ -183,7 +190,8 @@ class Purging(DataTest):
         for score in (2, 1):
             self.submit("race", f"player-of-{project}", score, dimensions={"car": "red"})
         self.ask("PUT", f"/v1/hidden/cheater-of-{project}")
-        eventually(lambda: self.ask("GET", "/v1/events?type=score.changed")["events"])
+        self.node.catch_up("feed")
+        self.assertTrue(self.ask("GET", "/v1/events?type=score.changed")["events"])
 
     def test_a_deleted_tenant_is_purged_and_its_neighbour_is_not(self) -> None:
         self.start("redis=127.0.0.1:0")
@@ -202,8 +210,12 @@ class Purging(DataTest):
         self.ask("DELETE", "/admin/v1/tenants/acme")
         self.restart("purge-after-seconds=0")
 
-        eventually(lambda: self.audit("project.purge", "detail").count("finished") == 2 and self.audit("tenant.purge"))
-        eventually(lambda: "'gone" not in self.dump("history"))
+        # The second round removes what the feed has stored after the first.
+        for _ in range(2):
+            self.node.catch_up("feed", "retention")
+        self.assertEqual(self.audit("project.purge", "detail").count("finished"), 2)
+        self.assertTrue(self.audit("tenant.purge"))
+        self.assertNotIn("'gone", self.dump("history"))
         self.restart()
         for stored in (self.checkpoints(), self.dump("history").encode(), self.dump("control").encode()):
             self.assertEqual(set(re.findall(rb"-of-(gone|kept)", stored)), {b"kept"})
@@ -229,6 +241,7 @@ class Purging(DataTest):
         with self.database("control") as database:
             database.execute("UPDATE audit_log SET at = at + 86400000 WHERE action = 'project.delete' AND target = 'recent'")
         self.restart("purge-after-seconds=1")
+        # Polls, to show that purging runs by itself.
         eventually(lambda: "finished" in self.audit("project.purge", "detail"))
         self.restart()
         self.assertEqual(set(re.findall(rb"-of-(unknown|recent|old)", self.checkpoints())), {b"unknown", b"recent"})

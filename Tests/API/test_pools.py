@@ -7,7 +7,6 @@ import threading
 import unittest
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
-from functools import partial
 from pathlib import Path
 
 from client import Client
@@ -20,10 +19,6 @@ from stage import SUM
 from waiting import PATIENCE, eventually
 
 BOARDS = ["a", "b", "coins", "wins"]
-
-
-def is_admitted(client: Client) -> bool:
-    return "code" not in client.ask("GET /v1/leaderboards")
 
 
 class Pools(unittest.TestCase):
@@ -59,10 +54,10 @@ class Pools(unittest.TestCase):
         self.server.administer(f"POST /tenants/{tenant}/projects", {"id": project, "name": project})
         key = self.server.administer(f"POST /projects/{project}/keys", {"name": "test", "scopes": ["read", "write", "admin"]})
         self.keys[project], self.rounds[project] = key["key"], 0
-        # Other nodes poll for new keys.
+        self.server.catch_up("access", "placement")
         for port in self.server.ports:
             with contextlib.closing(Client(port, key["key"])) as client:
-                eventually(partial(is_admitted, client))
+                self.assertNotIn("code", client.ask("GET /v1/leaderboards"))
         for board in BOARDS:
             self.ask(project, "POST /v1/leaderboards", {"id": board, **SUM})
         self.ask(project, "PUT /v1/hidden/cheat")
@@ -163,7 +158,8 @@ class Pools(unittest.TestCase):
         self.check_placement("gold", [2, 3, 6, 7])
         self.check()
         self.laurel("shards", "verify")
-        eventually(lambda: all(len(self.events(project)) == count for project, count in self.rounds.items()))
+        self.server.catch_up("feed")
+        self.assertEqual({project: len(self.events(project)) for project in self.rounds}, self.rounds)
 
         for settings in self.server.extra_settings:
             settings["shards"] = 4

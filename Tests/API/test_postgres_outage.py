@@ -44,8 +44,11 @@ class Outage(unittest.TestCase):
     def test_a_cluster_restarts_with_its_keys_and_catches_up(self) -> None:
         cluster, key, revoked = self.cluster, self.make_key(), self.make_key()
         self.assertNotIn("code", self.ask(key, "POST /v1/leaderboards", {"id": "race"}))
-        eventually(lambda: all("entries" in self.ask(revoked, TOP, node=node) for node in range(3)))
+        cluster.catch_up("access", "placement")
+        for node in range(3):
+            self.assertIn("entries", self.ask(revoked, TOP, node=node))
         cluster.administer(f"POST /keys/{revoked['id']}/revoke")
+        # Polls, to show that nodes learn of a revocation by themselves.
         eventually(lambda: all(self.ask(revoked, TOP, node=node).get("code") == "invalid_api_key" for node in range(3)))
         postgres = cluster.processes.pop("postgres")
         postgres.send_signal(signal.SIGINT)
@@ -72,9 +75,11 @@ class Outage(unittest.TestCase):
         cluster.resume_postgres()
         eventually(lambda: self.ask(revoked, TOP)["code"] == "invalid_api_key")
         new = self.make_key()
-        eventually(lambda: all("entries" in self.ask(new, TOP, node=node) for node in range(3)))
-        eventually(lambda: sum("spooled" in entry["target"] for entry in cluster.administer("GET /audit")["items"]) == 1)
-        eventually(lambda: all(f"user-{node}" in str(self.ask(new, "GET /v1/events")) for node in range(3)))
+        cluster.catch_up("access", "placement", "feed")
+        for node in range(3):
+            self.assertIn("entries", self.ask(new, TOP, node=node))
+            self.assertIn(f"user-{node}", str(self.ask(new, "GET /v1/events")))
+        self.assertEqual(sum("spooled" in entry["target"] for entry in cluster.administer("GET /audit")["items"]), 1)
 
     def test_a_standalone_node_keeps_to_its_database_and_replaces_a_damaged_copy(self) -> None:
         node = Standalone(Path(self.enterContext(tempfile.TemporaryDirectory(prefix="laurel-outage-"))))

@@ -99,9 +99,10 @@ class ProducerPages(Stage):
         laps = [("<i>Alps" if lap % 2 else "Harbour", 900 - lap + 50 * (lap % 2)) for lap in range(23)]
         for track, time in laps:
             self.ask("POST", "/v1/scores/update", {"leaderboard": "laps", "user": "ann", "score": time, "dimensions": {"track": track}})
+        self.laureld.catch_up("feed")
         page = self.open("player?user=ann")
         rows = page.locator(".scores tbody tr")
-        eventually(lambda: page.reload() and rows.filter(has_text="878").count())
+        self.assertTrue(rows.filter(has_text="878").count())
         expect(rows).to_contain_text([f"{track}{time}" for track, time in laps[:2:-1]])
         expect(page.locator("tr, li").filter(has_text="880")).to_have_count(1)
         expect(page.locator("tr:has(.nested) :is(bdi, .score)")).to_have_text(["<i>Alps", "929", "Harbour", "878"])

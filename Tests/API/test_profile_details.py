@@ -44,12 +44,12 @@ class ProfileDetails(PlayerTest):
             self.submit(board, user, score, dimensions={"clan": "bees", "track": "alps"}, metadata={"by": user}, attachment="Z2hvc3Q=")
         self.assertEqual(self.change(shy, player(shy), **PROFILE), {"user": shy} | PROFILE)
         self.configure(public_boards=[{"slug": board, "leaderboard": board}])
-        eventually(lambda: self.node.ask("GET", f"/b/{board}/live?limit=0")["status"] != 404)
+        self.assertNotEqual(self.node.ask("GET", f"/b/{board}/live?limit=0")["status"], 404)
         return shy
 
     def test_fields_are_checked_and_change_together_or_not_at_all(self) -> None:
         self.configure(names={"blocked_words": ["bad"], "unique": True})
-        eventually(lambda: self.change("ann", name="bad").get("code"))
+        self.assertTrue(self.change("ann", name="bad").get("code"))
         self.change("other", name="Taken")
         stored = self.change("ann", name="Ann", country="no", tag=" é ")
         self.assertEqual(stored, {"user": "ann", "name": "Ann", "country": "NO", "tag": "é"})
@@ -99,7 +99,8 @@ class ProfileDetails(PlayerTest):
         for query in ("", "overlay", "user=Zel", "user=shy", "level=track:alps"):
             self.assertNotRegex(self.open(f"/b/cup?{query}").read().decode(), SECRETS, query)
         self.assertIn("on this leaderboard", self.open(f"/b/cup?user={shy}").read().decode())
-        self.assertTrue(eventually(lambda: self.events(f"user={shy}"))[0]["data"]["anonymous"])
+        self.node.catch_up("feed")
+        self.assertTrue(self.events(f"user={shy}")[0]["data"]["anonymous"])
         self.assertLessEqual(PROFILE.items(), self.node.ask("GET", f"/v1/users/{shy}/export").items())
         self.node.ask("DELETE", f"/v1/users/{shy}")
         self.assertEqual(self.node.ask("GET", f"/v1/players/{shy}"), {"user": shy, "name": None})

@@ -60,7 +60,8 @@ class Profiles(PlayerTest):
         for user, score in (("ann", 9), ("bob", 5)):
             self.submit("cup", user, score, dimensions={"clan": "owls"})
         self.node.on("cup", "POST /clock", to="2031-03-04T01:00:00Z")
-        eventually(lambda: self.events("leaderboard=cup&type=season.closed"))
+        self.node.catch_up("due_work", "feed")
+        self.assertTrue(self.events("leaderboard=cup&type=season.closed"))
         reads = ["top", "top?from_rank=2&user=ann", "top?window=day&season=previous", "top?relaxed=true", "rank/ann", "around/bob",
                  "place?score=7", "range", "tiers?ranks=1&user=ann", "groups/owls", "rewards?window=day", "result?window=day"]
         paths = [f"/v1/leaderboards/cup/{read}" for read in reads] + ["/v1/events?leaderboard=cup"]
@@ -141,7 +142,7 @@ class Profiles(PlayerTest):
         self.configure(names={"from_metadata": True, "unique": True, "blocked_words": ["admin"]}, filter={"mode": "block"})
         self.addCleanup(self.configure, filter=None)
         key = self.node.administer("POST", "/projects/play/keys", {"name": "one", "scopes": ["write"], "leaderboards": ["checked"]})["key"]
-        eventually(lambda: "rank" in self.node.ask("POST", "/v1/scores/update", score("m0", None), key=key))
+        self.assertIn("rank", self.node.ask("POST", "/v1/scores/update", score("m0", None), key=key))
         self.assertEqual(self.node.ask("POST", "/v1/scores/update", score("m0", "Mo"), key=key).get("name_error"), "foreign_leaderboard")
         expected = [("Mina", None), ("Mina", "name_taken"), ("Admin", "name_blocked"), ("", "invalid_name"), (7, "invalid_name"),
                     ("\uff1cscript\uff1e", "request_blocked")]
@@ -219,6 +220,7 @@ class NamedWebhooks(ConfiguredTest):
         self.ask("POST", f"{ENDPOINTS}/{created['id']}/test", {"leaderboard": "race"})
         self.assertNotIn("code", self.ask("POST", "/v1/leaderboards/race/seasons/end?window=weekly"))
         expected = {(kind, False) for kind in types} | {("season.closed", True)}
-        eventually(lambda: {(message["type"], "test" in message["data"]) for message in receiver.messages.get("/", [])} == expected)
+        self.node.catch_up("due_work", "feed", "deliveries")
+        self.assertEqual({(message["type"], "test" in message["data"]) for message in receiver.messages.get("/", [])}, expected)
         for message in receiver.messages["/"]:
             self.assertEqual(list(mentions(message)), [("ann", "Mona")], message)

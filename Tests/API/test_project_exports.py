@@ -105,7 +105,8 @@ class OnOneNode(DataTest):
         self.submit("proofs", "ann", 3, run=ticket, attachment="cHJvb2Y=")
         self.submit("ghosts", "ann", 1)
         self.submit("ghosts", "struck", 7)
-        events = eventually(lambda: self.ask("GET", "/v1/events?user=struck&type=score.changed")["events"])
+        self.node.catch_up("feed")
+        events = self.ask("GET", "/v1/events?user=struck&type=score.changed")["events"]
         self.ask("PUT", f"/v1/leaderboards/ghosts/strikes/{events[0]['id']}")
         self.ask("DELETE", "/v1/leaderboards/old")
         self.ask("PUT", "/v1/leaderboards/ghosts/rules", {"rules": [{"rule": "beyond", "score": 100, "then": "hide"}]})
@@ -161,7 +162,8 @@ class OnOneNode(DataTest):
         source = (REPOSITORY / "Sources/Core/ShardEngine/Kernel/Shard+Components.swift").read_text()
         kinds = set(re.findall(r"(\w+)\.self", source))
         self.ask("POST", "/v1/leaderboards", {"id": "race"})
-        eventually(lambda: self.ask("GET", "/v1/events")["events"])
+        self.node.catch_up("feed")
+        self.assertTrue(self.ask("GET", "/v1/events")["events"])
         for name in ("control", "history"):
             with self.database(name) as database:
                 tables = database.execute("SELECT t.name FROM sqlite_master t, pragma_table_info(t.name) c WHERE c.name = 'project'")

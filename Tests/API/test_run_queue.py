@@ -11,7 +11,7 @@ from player_tokens import token
 from playwright.sync_api import sync_playwright
 from stage import Stage
 from visitors import Visitor
-from waiting import PATIENCE, eventually
+from waiting import PATIENCE
 
 HOME = "/p/default"
 RACE = f"{HOME}/leaderboards/race"
@@ -87,10 +87,11 @@ class RunQueue(Stage):
         self.assertNotIn(runs[19], self.shows(html.unescape(later), runs[20]))
         added = self.moderator.submit(f"{HOME}/connections", url=f"http://127.0.0.1:{self.port}/nothing", types="run.pending")
         self.assertIn("whsec_", added.text)
-        eventually(lambda: "The verifier is down" in self.moderator.get(HOME).text)
+        self.laureld.catch_up("runs")
+        self.assertIn("The verifier is down", self.moderator.get(HOME).text)
         (endpoint,) = self.administer("GET", "/projects/default/endpoints")["items"]
         self.laureld.administer("POST", f"/projects/default/endpoints/{endpoint['id']}/pause")
-        eventually(lambda: "The verifier is paused" in self.moderator.get(QUEUE).text)
+        self.assertIn("The verifier is paused", self.moderator.get(QUEUE).text)
         self.assertEqual(self.scores("race"), {})
 
     def test_other_forms_keep_the_settings(self) -> None:

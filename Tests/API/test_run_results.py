@@ -33,21 +33,25 @@ class RunResults(BoardTest):
     def decide(self, run: str, verdict: str) -> str:
         return str(self.do(f"POST /runs/{run}/verdict", {"verdict": verdict})["state"])
 
-    def await_result(self, **query: Any) -> None:
-        eventually(lambda: self.do("GET /result", **DAY | query)["state"] == "settled")
+    def await_result(self) -> None:
+        self.node.catch_up("due_work")
+        self.assertEqual(self.do("GET /result", **DAY)["state"], "settled")
 
     def strike(self, user: str, score: int) -> None:
-        found = eventually(lambda: [each for each in self.do(f"GET /scores/{user}", limit=50)["scores"] if each["score"] == score])
+        self.node.catch_up("feed")
+        found = [each for each in self.do(f"GET /scores/{user}", limit=50)["scores"] if each["score"] == score]
         self.do(f"PUT /strikes/{found[0]['id']}")
 
     def replay(self, **changes: Any) -> str:
         path: str = "/replays/" + self.do("POST /replays", changes)["id"]
         self.do(f"POST {path}/adopt")
-        eventually(lambda: self.do(f"GET {path}")["state"] == "adopted")
+        self.node.catch_up("feed", "replays")
+        self.assertEqual(self.do(f"GET {path}")["state"], "adopted")
         return path
 
     def announced(self, kind: str) -> list[dict[str, str]]:
         """The rewards by player in each event."""
+        # The job that releases withheld results rests between its passes, and catching up doesn't wait for that.
         events = eventually(lambda: self.node.ask("GET", f"/v1/events?leaderboard={self.board}&type={kind}.settled")["events"])
         return [{place["user"]: place["reward"] for place in event["data"]["first"] if place.get("reward")} for event in events]
 
@@ -59,10 +63,12 @@ class RunResults(BoardTest):
             self.node.restart(orderly=orderly)
             self.assertEqual(self.claim("ann"), "season_not_final")
         self.decide(run, "accept")
-        self.await_result(dimension="track:alps")
+        # A search that had to load the level rests before its next pass.
+        eventually(lambda: self.do("GET /result", **DAY, dimension="track:alps")["state"] == "settled")
         self.assertEqual(self.claim("ann"), "gold")
         self.assertEqual(self.do("POST /rewards/ann/claim", dimension="track:alps", **DAY)["reward"], "yeti")
-        closed = eventually(lambda: self.node.ask("GET", "/v1/events?leaderboard=only&type=season.closed")["events"])
+        self.node.catch_up("feed")
+        closed = self.node.ask("GET", "/v1/events?leaderboard=only&type=season.closed")["events"]
         self.assertEqual(['"ann"' in json.dumps(event) for event in closed], [True])
 
     def test_a_tournament_waits_until_a_run_expires_even_with_verification_off(self) -> None:
@@ -80,7 +86,8 @@ class RunResults(BoardTest):
         self.start("handover")
         run = self.finish("ann", 5)
         self.do("PATCH", {"runs": {"verify": {"by": "moderator"}}})
-        eventually(lambda: self.state(run) == "review")
+        self.node.catch_up("due_work")
+        self.assertEqual(self.state(run), "review")
         self.do("PATCH", {"runs": {"verify": {"by": "server"}}})
         self.assertEqual(self.state(run), "review")
 
@@ -94,7 +101,8 @@ class RunResults(BoardTest):
         self.do("PUT /hidden/ann")
         for user, verdict in (("eve", "reject"), ("bob", "accept")):
             self.assertEqual((self.claim(user), self.do("GET /rewards", **DAY)["winners"]), ("claims_held", []))
-            waiting = eventually(lambda: self.do("GET /runs")["runs"])
+            self.node.catch_up("due_work")
+            waiting = self.do("GET /runs")["runs"]
             self.assertEqual([run["id"] for run in waiting], [runs[user]])
             self.decide(runs[user], verdict)
         self.assertEqual([self.claim("eve"), self.claim("bob")], ["no_reward", "gold"])
@@ -109,7 +117,8 @@ class RunResults(BoardTest):
         for user in ("ann", "zoe"):
             self.do(f"PUT /hidden/{user}")
         self.assertEqual(self.claim("bob"), "claims_held")
-        eventually(lambda: self.state(run) == "pending")
+        self.node.catch_up("due_work")
+        self.assertEqual(self.state(run), "pending")
         self.decide(run, "reject")
         self.assertEqual([self.claim("bob"), self.claim("cid")], ["gold", "tin"])
 
@@ -121,6 +130,7 @@ class RunResults(BoardTest):
         run = self.finish("eve", 5)
         self.play(bob=1)
         self.next_day()
+        # A search through so many entries rests between its passes, and catching up doesn't wait for that.
         eventually(lambda: self.claim("p1") == "tin")
         self.assertEqual(self.claim("p40000"), "tin")
         for user in ("p2", "p3"):
@@ -136,7 +146,8 @@ class RunResults(BoardTest):
         replaced, run = self.finish("eve", 40), self.finish("eve", 50)
         self.assertEqual([self.state(replaced), self.state(run)], ["run_not_found", "unverified"])
         self.do("PATCH", {"runs": {"verify": {"by": "server", "top": 2}}})
-        eventually(lambda: self.state(run) == "pending")
+        self.node.catch_up("due_work")
+        self.assertEqual(self.state(run), "pending")
         self.decide(run, "reject")
         self.assertEqual(self.scores("sticks", **DAY), {"ann": 100, "eve": 10})
         self.play(eve=70)
@@ -167,7 +178,8 @@ class RunResults(BoardTest):
         self.play(ann=100)
         self.finish("eve", 50)
         self.do("POST /clock", seconds=3 * 86400)
-        eventually(lambda: not self.scores("idle"))
+        self.node.catch_up("due_work")
+        self.assertEqual(self.scores("idle"), {})
         self.play(ann=100)
         self.decide(self.finish("eve", 5), "reject")
         self.assertEqual(self.scores("idle"), {"ann": 100})
@@ -178,8 +190,9 @@ class RunResults(BoardTest):
         path = self.replay(columns=[{"operator": "best"}])
         self.finish("eve", 70)
         self.decide(self.finish("eve", 80), "accept")
-        eventually(lambda: "code" not in self.node.on("summed", f"POST {path}/undo"))
-        eventually(lambda: self.scores("summed")["eve"] != 80)
+        self.node.catch_up("feed", "replays")
+        self.do(f"POST {path}/undo")
+        self.node.catch_up("feed", "replays")
         self.assertEqual(self.scores("summed"), {"ann": 100, "eve": 90})
 
     def test_runs_stay_with_their_scores_through_clears(self) -> None:
@@ -240,7 +253,8 @@ class RunResults(BoardTest):
         run = self.finish("eve", 90)
         for user in ("ann", "zoe"):
             self.do(f"PUT /hidden/{user}")
-        eventually(lambda: self.state(run) == "pending")
+        self.node.catch_up("due_work")
+        self.assertEqual(self.state(run), "pending")
         self.next_day()
         eventually(lambda: self.do("POST /clock", seconds=4 * 86400) and self.claim("bob") == "claims_held")
         self.node.restart(orderly=True)
@@ -253,7 +267,8 @@ class RunResults(BoardTest):
         self.submit("confirmed", "ann", 100, **ALPS)
         runs = self.finish("bob", 90), self.finish("cid", 80, **ALPS)
         self.next_day()
-        eventually(lambda: self.claim("ann") == "claims_held")
+        self.node.catch_up("due_work")
+        self.assertEqual(self.claim("ann"), "claims_held")
         self.do("PUT /hidden/ann")
         self.assertEqual(self.node.on("confirmed", "POST /result/confirm", **DAY).get("code"), "claims_held")
         self.decide(runs[0], "accept")

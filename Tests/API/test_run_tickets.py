@@ -9,7 +9,7 @@ from fixtures.players import PlayerTest, player
 from laureld import PROGRAMS, Document
 from processes import run
 from restartable import DAY, BoardTest
-from waiting import PATIENCE, eventually
+from waiting import PATIENCE
 
 NOON = "2031-03-03T12:00:00Z"
 REQUIRED = {"required": True}
@@ -46,7 +46,10 @@ class RunTickets(PlayerTest, BoardTest):
         self.expect(None, second, attachment="Z2hvc3Q=")
         self.expect("run_used", second, attachment="Z2hvc3Q=")
         self.assertEqual(self.scores("once"), {"ann": 2})
-        self.assertNotIn(first["ticket"], json.dumps(eventually(lambda: self.events("leaderboard=once&user=ann"))))
+        self.node.catch_up("feed")
+        events = self.events("leaderboard=once&user=ann")
+        self.assertTrue(events)
+        self.assertNotIn(first["ticket"], json.dumps(events))
         self.erase("ann")
         self.assertEqual(self.submit("once", "ann", 1, run=first["ticket"])["code"], "run_used")
 

@@ -10,7 +10,7 @@ from fixtures.players import PlayerTest, player
 from laureld import PROGRAMS, Document
 from processes import run
 from restartable import BoardTest
-from waiting import PATIENCE, eventually
+from waiting import PATIENCE
 
 
 class Runs(PlayerTest, BoardTest):
@@ -71,7 +71,7 @@ class Runs(PlayerTest, BoardTest):
             items = self.node.laureld.administer("GET", "/audit?limit=1000")["items"]
             return [each["action"] for each in items if each.get("detail") == held]
 
-        eventually(lambda: "run.reject" in audited())
+        self.node.catch_up("access")
         self.assertCountEqual(audited(), ["run.review", "run.reject"])
 
     def test_only_its_player_and_admin_keys_read_a_run(self) -> None:

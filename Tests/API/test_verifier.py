@@ -33,7 +33,7 @@ class Push(MailTest):
         self.boot()
         self.administer("PATCH", f"{PROJECT}/settings", player_tokens={"keys": [SIGNER]})
         self.assertNotIn("code", self.ask("POST", "/v1/leaderboards", {"id": "race", "runs": {"verify": {"by": "server"}}}))
-        eventually(lambda: "id" in self.ask("GET", BOARD, headers={"Authorization": f"Bearer {token('ann')}"}))
+        self.assertIn("id", self.ask("GET", BOARD, headers={"Authorization": f"Bearer {token('ann')}"}))
 
     def boot(self, *settings: str, **variables: str) -> None:
         self.start(*self.box.assignments, "webhook-allow=127.0.0.0/8", *settings, **variables)
@@ -61,6 +61,11 @@ class Push(MailTest):
         return ticket | {"id": outcome["run"]}
 
     def expect(self, run: Document, state: str) -> None:
+        self.node.catch_up("due_work", "runs")
+        self.assertEqual(self.ask("GET", f"{BOARD}/runs/{run['id']}")["state"], state)
+
+    def await_state(self, run: Document, state: str) -> None:
+        """For when catching up would hang with the verifier, or wouldn't wait long enough."""
         eventually(lambda: self.ask("GET", f"{BOARD}/runs/{run['id']}")["state"] == state)
 
     def ranked(self) -> list[str]:
@@ -73,7 +78,8 @@ class Push(MailTest):
         self.ask("POST", f"{BOARD}/runs/{self.play('eve')['id']}/verdict", {"verdict": "reject"})
         endpoint = self.subscribe()
         self.subscribe("/second")
-        self.expect(early, "accepted")
+        # Polls, to show that runs are sent unasked.
+        self.await_state(early, "accepted")
         request = self.verifier.about("ann")[0]
         expected = {"id": early["id"], "seed": early["seed"], "score": 7, "metadata": {"car": "red"}}
         self.assertEqual({name: request["data"][name] for name in expected}, expected)
@@ -85,18 +91,20 @@ class Push(MailTest):
         self.verifier.responses = {"bob": (200, json.dumps({"verdict": "reject", "reason": "é" * 250})),
                                    "cid": (200, '{"verdict":"review"}'), "dan": (202, "Accepted")}
         bob, cid, dan = map(self.play, self.verifier.responses)
-        eventually(lambda: len(self.ask("GET", f"{endpoint['path']}/deliveries?state=delivered")["items"]) == 4)
+        self.node.catch_up("runs")
+        self.assertEqual(len(self.ask("GET", f"{endpoint['path']}/deliveries?state=delivered")["items"]), 4)
         self.assertEqual(self.ask("GET", f"{BOARD}/runs/{bob['id']}")["reason"], "é" * 250)
         for run, state in ((bob, "rejected"), (cid, "review"), (dan, "pending")):
             self.expect(run, state)
         self.ask("POST", f"{BOARD}/runs/{dan['id']}/verdict", {"verdict": "accept"})
         self.assertEqual(self.ranked(), ["ann", "dan"])
-        eventually(lambda: "'dan'" in str(self.ask("GET", "/v1/events")))
+        self.node.catch_up("access", "feed")
+        self.assertIn("'dan'", str(self.ask("GET", "/v1/events")))
         self.assertNotRegex(str(self.ask("GET", "/v1/events")), r"run\.pending|'bob'|'cid'|'eve'")
         self.assertEqual({each["path"] for each in self.verifier.requests if each["type"] == "run.pending"}, {"/verify"})
         self.assertEqual(self.verifier.about("eve"), [])
         # Only the two verdicts that were posted.
-        eventually(lambda: self.sql("SELECT detail FROM audit_log WHERE action = 'run.accept'") == [(dan["id"],)])
+        self.assertEqual(self.sql("SELECT detail FROM audit_log WHERE action = 'run.accept'"), [(dan["id"],)])
         self.assertEqual(self.sql("SELECT count(*) FROM audit_log WHERE action LIKE 'run.%'"), [(2,)])
         chat = {"url": self.origin, "format": "slack", "types": ["run.pending"]}
         self.assertIn("Discord and Slack can get", str(self.ask("POST", f"/admin/v1{PROJECT}/endpoints", chat)))
@@ -112,7 +120,8 @@ class Push(MailTest):
         self.assertEqual(self.ranked(), ["ann", "eve"])
         self.ask("PATCH", BOARD, {"runs": {"verify": {"by": "server", "top": 2}}})
         self.expect(run, "rejected")
-        entries = eventually(lambda: self.sql("SELECT actor, target, detail FROM audit_log WHERE action = 'run.reject'"))
+        self.node.catch_up("access")
+        entries = self.sql("SELECT actor, target, detail FROM audit_log WHERE action = 'run.reject'")
         self.assertEqual(entries, [(f"endpoint {endpoint}", "default/race/eve", run["id"])])
 
     def test_a_response_that_holds_no_usable_verdict_fails_with_its_cause(self) -> None:
@@ -121,15 +130,17 @@ class Push(MailTest):
                                    "c": (200, large), "d": (202, large), "e": (202, " {'verdict': 'accept'}")}
         for user in self.verifier.responses:
             self.play(user)
-        eventually(lambda: len(self.ask("GET", f"{path}/deliveries?state=failed")["items"]) == 5)
+        self.node.catch_up("runs")
         failed = [json.dumps(each) for each in self.ask("GET", f"{path}/deliveries?state=failed")["items"]]
+        self.assertEqual(len(failed), 5)
         self.assertEqual([sum(cause in each for each in failed) for cause in ("needs a verdict", "larger than 64 KiB")], [3, 2])
         eventually(lambda: "keeps failing. The response" in str(self.ask("GET", "/admin/v1/diagnostics")))
 
     def test_a_verdict_in_a_response_that_breaks_off_does_not_count(self) -> None:
         path, self.verifier.shortfall = self.subscribe()["path"], 1
         self.play("ann")
-        self.assertIn("The response broke off.", str(eventually(lambda: self.ask("GET", f"{path}/deliveries?state=failed")["items"])))
+        self.node.catch_up("runs")
+        self.assertIn("The response broke off.", str(self.ask("GET", f"{path}/deliveries?state=failed")["items"]))
         self.assertEqual(self.ranked(), [])
 
     def test_a_test_message_names_one_of_the_endpoints_leaderboards(self) -> None:
@@ -138,7 +149,7 @@ class Push(MailTest):
         for name in ("alps", "beach"):
             endpoint = self.administer("POST", f"{PROJECT}/endpoints", url=f"{self.origin}/{name}", leaderboards=[name])
             self.ask("POST", f"/admin/v1{PROJECT}/endpoints/{endpoint['id']}/test", {})
-        eventually(lambda: len({each["path"] for each in self.verifier.requests}) == 2)
+        self.node.catch_up("deliveries")
         named = {(each["path"], each["data"]["leaderboard"]) for each in self.verifier.requests}
         self.assertEqual(named, {("/alps", "alps"), ("/beach", "beach")})
 
@@ -148,7 +159,7 @@ class Push(MailTest):
         for response, state in (((200, "OK"), "failed"), (ACCEPT, "delivered")):
             self.verifier.responses = {"test": response}
             delivery = f"{path}/deliveries/{self.ask('POST', f'{path}/test', {})['event']}"
-            eventually(lambda: self.ask("GET", delivery)["state"] != "waiting")  # noqa: B023
+            self.node.catch_up("deliveries")
             self.assertEqual(self.ask("GET", delivery)["state"], state)
         self.assertEqual({each["data"]["leaderboard"] for each in self.verifier.about("test")}, {"race"})
 
@@ -159,13 +170,14 @@ class Push(MailTest):
                                    "e": (200, json.dumps({"verdict": "accept", "reason": "x" * 501}))}
         runs = [self.play(user) for user in self.verifier.responses]
         eventually(lambda: len(self.ask("GET", f"{path}/deliveries?state=failed")["items"]) == len(runs))
-        self.expect(self.play("ann"), "accepted")
+        self.await_state(self.play("ann"), "accepted")
         self.assertEqual(self.ranked(), ["ann"])
         self.assertEqual(self.ask("POST", f"{path}/deliveries/{self.verifier.about('a')[0]['id']}/retry")["code"], "not_possible")
         self.assertEqual(self.ask("POST", f"{path}/replay", {"only_failed": True})["events"], 0)
         self.verifier.responses = {}
         self.ask("POST", f"{path}/test", {"leaderboard": "race"})
-        self.assertTrue(eventually(lambda: self.verifier.about("test"))[0]["data"]["test"])
+        self.node.catch_up("deliveries")
+        self.assertTrue(self.verifier.about("test")[0]["data"]["test"])
         eventually(lambda: self.ranked() == ["a", "ann", "b", "c", "d", "e"])
 
     def test_a_run_in_flight_survives_a_kill_a_lost_history_and_a_deletion(self) -> None:
@@ -173,13 +185,14 @@ class Push(MailTest):
         self.verifier.responses = {"ann": None}
         run = self.play("ann", attachment="bGVmdA==")
         first = eventually(lambda: self.verifier.about("ann"))[0]
-        self.expect(self.play("bob"), "accepted")
+        self.await_state(self.play("bob"), "accepted")
         self.running.close()
         for file in self.node.data.glob("history.sqlite*"):
             file.unlink()
         self.verifier.requests, self.verifier.responses = [], {"ann": (204, "")}
         self.boot()
-        self.assertEqual(eventually(lambda: self.verifier.about("ann"))[0]["body"], first["body"])
+        self.node.catch_up("runs")
+        self.assertEqual(self.verifier.about("ann")[0]["body"], first["body"])
         client = self.connect()
         client.request("DELETE", BOARD, headers={"X-Api-Key": self.key})
         self.assertLess(client.getresponse().status, 300)
@@ -196,7 +209,8 @@ class Push(MailTest):
         path = self.subscribe()["path"]
         self.verifier.responses = {"ann": (202, "")}
         run = self.play("ann")
-        eventually(lambda: self.ask("GET", f"{path}/deliveries?state=delivered")["items"])
+        self.node.catch_up("runs")
+        self.assertTrue(self.ask("GET", f"{path}/deliveries?state=delivered")["items"])
         laurel("backup", "backup", "--no-verify")
         self.verifier.responses = {}
         laurel("restore-part", "backup", "--project", "default", "--leaderboard", "race", "--replace")
@@ -229,7 +243,8 @@ class Push(MailTest):
         # The second start finds the loss in the database.
         for _ in range(2):
             self.boot()
-            self.assertFalse(self.verifier.called.wait(1.5))
+            self.node.catch_up("runs")
+            self.assertFalse(self.verifier.called.is_set())
         visitor = Visitor(self.ports["admin"])
         visitor.post("/sign-in", token=secret)
         self.assertIn("The verifier is on hold", visitor.get("/p/default").text)
@@ -242,14 +257,14 @@ class Push(MailTest):
         self.ask("DELETE", path)
         self.subscribe()
         self.assertEqual(self.ask("POST", "/admin/v1/databases/accept-loss")["accepted"], ["older_control"])
-        self.expect(run, "accepted")
+        self.await_state(run, "accepted")
         self.assertEqual([each["path"] for each in self.verifier.about("ann")], ["/verify"])
 
     def test_a_copy_and_a_node_without_a_history_call_nobody_but_take_verdicts(self) -> None:
         def pull(user: str) -> None:
             run = self.play(user)
-            # A sender would have had several rounds.
-            self.assertFalse(self.verifier.called.wait(1))
+            self.node.catch_up("runs")
+            self.assertFalse(self.verifier.called.is_set())
             self.assertEqual([each["id"] for each in self.ask("GET", f"{BOARD}/runs?state=pending")["runs"]], [run["id"]])
             self.ask("POST", f"{BOARD}/runs/{run['id']}/verdict", {"verdict": "accept"})
             self.assertEqual(self.ranked(), [user])
@@ -268,7 +283,8 @@ class Push(MailTest):
         def wait_until(seconds: int) -> str:
             # A kill could send the last mail again.
             self.assert_no_more_mail()
-            eventually(lambda: not self.sql("SELECT id FROM mail_outbox WHERE sealed IS NOT NULL"))
+            self.node.catch_up("deliveries")
+            self.assertEqual(self.sql("SELECT id FROM mail_outbox WHERE sealed IS NOT NULL"), [])
             self.running.close()
             clock.set(seconds)
             self.lead = seconds

@@ -55,5 +55,5 @@ class Failover(ClusterTest):
             self.assertEqual(len({request["body"] for request in verifier.about(board)}), 1)
         with contextlib.closing(Client(self.cluster.ports[0], self.keys["default"])) as client:
             self.assertEqual({client.ask("POST /v1/scores/update", score)["code"] for score in scores}, {"run_used"})
-        slowly(lambda: len(events()) >= len(BOARDS) - 1)
+        self.cluster.catch_up("feed")
         self.assertEqual(events(), sorted((board, board) for board in BOARDS[1:]))

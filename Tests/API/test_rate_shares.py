@@ -39,7 +39,7 @@ class RateShares(unittest.TestCase):
         administer(f"PATCH /projects/{name}/settings", {"player_tokens": SIGNING_KEYS} | settings)
         self.public, self.secret = (administer(f"POST /projects/{name}/keys", {"name": "k", "scopes": scopes})["key"]
                                     for scopes in (["publishable"], ["read", "write", "admin"]))
-        eventually(lambda: self.send(self.secret, "/v1/leaderboards", {"id": "race"}) == 201)
+        self.assertEqual(self.send(self.secret, "/v1/leaderboards", {"id": "race"}), 201)
 
     def send(self, key: str, path: str = TOP, body: object = None, address: str = "192.0.2.1") -> int:
         kind, content = ("x-ndjson", body) if isinstance(body, str) else ("json", None if body is None else json.dumps(body))
@@ -126,6 +126,7 @@ class RateShares(unittest.TestCase):
         self.assertEqual([self.submit("ann", 1000), self.submit("ann", 1000)], [200, 429])
         self.assertEqual([self.send(self.public, "/v1/sessions", {}, "192.0.2.2") for _ in range(3)], [200, 429, 429])
         self.assertEqual(self.submit("bob", 20, "192.0.2.3"), 200)
+        # Polls, to show that requests are counted unasked.
         eventually(lambda: self.requests() >= 1022)
         self.assertEqual(self.requests(), 1022)
 

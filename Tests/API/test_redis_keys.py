@@ -36,6 +36,7 @@ class RedisKeys(Stage):
         self.submit("set", "bob", 2)
         self.create("race")
         self.submit("race", "cid", 3)
+        # Polls, to show that the feed runs by itself.
         events = eventually(lambda: self.ask("GET", "/v1/events?type=score.changed")["events"])
         self.assertEqual([event["data"]["user"] for event in events], ["cid"])
 

@@ -69,8 +69,11 @@ class Regions(unittest.TestCase):
         boards = ["eu-laps"] * 1100 + ["us-laps"] * 100
         for board in boards[::100]:
             self.ok(self.us.ask("POST /v1/scores/update", {"updates": [{"leaderboard": board, "user": "ann", "score": 1}] * 100}))
-        eventually(lambda: exported(self.eu) == exported(self.us) == boards)
+        for region in (self.eu, self.us):
+            region.catch_up("feed")
+        self.assertEqual([exported(self.eu), exported(self.us)], [boards, boards])
         self.ok(self.us.ask("DELETE /v1/users/ann"))
+        # Polls, to show that an erasure finishes by itself.
         eventually(lambda: exported(self.us) == [])
 
     def test_scores_from_former_homes_are_listed_and_struck(self) -> None:
@@ -78,7 +81,8 @@ class Regions(unittest.TestCase):
             for score in scores:
                 self.ok(self.submit("cup", "eve", score))
             self.move("cup", home)
-        eventually(lambda: len(self.scores(self.us, "cup", "eve")) == 5)
+        self.eu.catch_up("feed")
+        self.us.catch_up("feed")
         for region in (self.eu, self.us):
             listed = self.scores(region, "cup", "eve")
             self.assertEqual([each["score"] for each in listed], [16, 8, 4, 2, 1])
@@ -98,7 +102,8 @@ class Regions(unittest.TestCase):
         self.ok(self.eu.ask(f"POST /v1/players/{signed_out['user']}/sign-out", {"device": "all"}))
         self.move("moved", "us")
         self.ok(self.submit("moved", "eve", 1))
-        strike = "PUT /v1/leaderboards/moved/strikes/" + eventually(lambda: self.scores(self.us, "moved", "eve"))[0]["id"]
+        self.us.catch_up("feed")
+        strike = "PUT /v1/leaderboards/moved/strikes/" + self.scores(self.us, "moved", "eve")[0]["id"]
 
         def check_players() -> None:
             renewed = self.ok(self.sign_in(device_secret=guest["device_secret"]))

@@ -4,7 +4,6 @@ import random
 
 from fixtures.replays import DAY, DAYS, FIRST, ReplayTest, by
 from laureld import Document
-from waiting import eventually
 
 GOLD: Document = {**DAYS, "rewards": [{"name": "gold", "rank": 1}]}
 
@@ -104,7 +103,8 @@ class WithGaps(ReplayTest):
         self.create("gaps", **DAYS, **by("sum"))
         self.play("gaps", ann=[1, 2], bob=[4])
         # The feed decides what to keep when it reads the log.
-        eventually(lambda: self.node.administer("GET", "/feed", {})["waiting_bytes"] == 0)
+        self.node.catch_up("feed")
+        self.assertEqual(self.node.administer("GET", "/feed", {})["waiting_bytes"], 0)
         self.keep("all")
         self.play("gaps", bob=[5], cid=[6, 7])
         replay = self.replay("gaps", **by("best"))
@@ -138,7 +138,8 @@ class WithHistory(ReplayTest):
             def listed() -> list[Document]:
                 return [one for one in self.node.on("struck", "GET /scores/ann")["scores"] if one["score"] == value]
 
-            self.assertNotIn("code", self.node.on("struck", f"PUT /strikes/{eventually(listed)[0]['id']}", user="ann"))
+            self.node.catch_up("feed")
+            self.assertNotIn("code", self.node.on("struck", f"PUT /strikes/{listed()[0]['id']}", user="ann"))
 
         self.create("struck", **DAYS, **by("sum"))
         self.play("struck", ann=[1, 2, 4, 8, 900])
@@ -162,7 +163,8 @@ class WithHistory(ReplayTest):
         self.assertEqual([self.scores("idle"), self.scores("idle", **FIRST)], [{}, {}])
 
         def strike(method: str, user: str) -> None:
-            scores = eventually(lambda: [one for one in self.node.on("idle", f"GET /scores/{user}")["scores"] if one["score"] > 100])
+            self.node.catch_up("feed")
+            scores = [one for one in self.node.on("idle", f"GET /scores/{user}")["scores"] if one["score"] > 100]
             self.assertNotIn("code", self.node.on("idle", f"{method} /strikes/{scores[0]['id']}", user=user))
 
         strike("PUT", "ann")
@@ -177,7 +179,8 @@ class WithHistory(ReplayTest):
     def test_a_season_opened_by_a_restored_score_gets_the_new_rules(self) -> None:
         self.create("restored", now=DAYS["now"], **by("sum"))
         self.play("restored", ann=[1])
-        score = eventually(lambda: self.node.on("restored", "GET /scores/ann")["scores"])[0]["id"]
+        self.node.catch_up("feed")
+        score = self.node.on("restored", "GET /scores/ann")["scores"][0]["id"]
         self.node.on("restored", f"PUT /strikes/{score}")
         self.replay("restored", windows=DAY)
         self.preview("restored", tie="last")
@@ -189,7 +192,8 @@ class WithHistory(ReplayTest):
     def test_a_restored_score_reaches_a_new_window_that_was_empty(self) -> None:
         self.create("empty", now=DAYS["now"], **by("sum"))
         self.play("empty", ann=[1])
-        score = eventually(lambda: self.node.on("empty", "GET /scores/ann")["scores"])[0]["id"]
+        self.node.catch_up("feed")
+        score = self.node.on("empty", "GET /scores/ann")["scores"][0]["id"]
         self.node.on("empty", f"PUT /strikes/{score}")
         self.preview("empty", windows=DAY)
         self.node.on("empty", f"DELETE /strikes/{score}")
@@ -204,7 +208,8 @@ class WithHistory(ReplayTest):
         self.submit("backfill", "ann", 1, at="2031-03-01T10:00:00Z", dimensions={"clan": "owls"})
         self.preview("backfill", tie="last")
         self.submit("backfill", "ann", 1, at="2031-03-01T11:00:00Z", dimensions={"clan": "bees"})
-        eventually(lambda: types().count("score.changed") == 2)
+        self.node.catch_up("feed")
+        self.assertEqual(types().count("score.changed"), 2)
         self.assertNotIn("group.changed", types())
 
     def test_other_windows_keep_retries_and_announce_their_leader(self) -> None:
@@ -215,7 +220,8 @@ class WithHistory(ReplayTest):
         retried = self.node.ask("POST", "/v1/scores/update", score, once="run")
         self.assertEqual((retried["replayed"], [one["window"] for one in retried["windows"]]), (True, ["day"]))
         self.assertEqual(self.scores("moved", window="week"), {"ann": 5})
-        events = eventually(lambda: self.node.ask("GET", "/v1/events?leaderboard=moved&type=leader.changed")["events"][2:])
+        self.node.catch_up("feed")
+        events = self.node.ask("GET", "/v1/events?leaderboard=moved&type=leader.changed")["events"][2:]
         self.assertEqual([event["data"]["window"] for event in events], ["week"])
 
     def test_a_future_score_stays_in_the_season_that_was_ended(self) -> None:

@@ -70,6 +70,7 @@ class ModeTest(unittest.TestCase):
         def names() -> set[str]:
             return {message["data"]["leaderboard"] for message in self.receiver.wait("/s3cret", 1)}
 
+        # Polls, to show that webhooks are sent unasked.
         eventually(lambda: last in names())
         return names()
 

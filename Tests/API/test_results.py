@@ -9,7 +9,7 @@ from typing import Any
 
 from laureld import PROGRAMS, Document
 from restartable import DAY, BoardTest
-from waiting import PATIENCE, eventually
+from waiting import PATIENCE
 
 DAYS: Document = {"now": "2031-03-03T12:00:00Z", "windows": [{"name": "day", "every": "day"}]}
 MEDALS = [{"name": "gold", "rank": 1, "prize": {"coins": 9}}, {"name": "silver", "rank": 2}]
@@ -32,11 +32,10 @@ class Results(BoardTest):
         self.assertNotIn("code", self.node.ask("POST", f"/v1/reviews/{review['id']}", {"decision": decision}))
 
     def events(self, kind: str, count: int = 1) -> list[Document]:
-        def read() -> list[Document]:
-            return list(self.node.ask("GET", f"/v1/events?leaderboard={self.board}&type={kind}")["events"])
-
-        eventually(lambda: len(read()) >= count)
-        return read()
+        self.node.catch_up("due_work", "feed")
+        found = list(self.node.ask("GET", f"/v1/events?leaderboard={self.board}&type={kind}")["events"])
+        self.assertGreaterEqual(len(found), count)
+        return found
 
     def announced(self) -> tuple[str, list[tuple[str, str | None]]]:
         (event,) = self.events("season.settled")
@@ -81,7 +80,8 @@ class Results(BoardTest):
         self.submit("erased", "ann", 99, at="2031-03-03T13:00:00Z")
         self.assertEqual([self.claim(user) for user in ("ann", "bob", "cid")], ["no_reward", "silver", "no_reward"])
         self.assertEqual(self.scores("erased", **DAY), {"bob": 40, "cid": 30})
-        eventually(lambda: self.announced() == ("closing", [("bob", None), ("cid", None)]))
+        self.node.catch_up("feed", "retention")
+        self.assertEqual(self.announced(), ("closing", [("bob", None), ("cid", None)]))
 
     def test_erasures_change_no_other_place_under_any_tie_rule(self) -> None:
         """Each leaderboard has a control, where the same players are removed but nobody is erased."""
@@ -116,7 +116,8 @@ class Results(BoardTest):
         self.hide_beyond(500)
         self.play(eve=999)
         path = f"/replays/{self.do('POST /replays', {'without_users': ['ann']})['id']}"
-        eventually(lambda: self.do(f"GET {path}")["state"] == "ready")
+        self.node.catch_up("feed", "replays")
+        self.assertEqual(self.do(f"GET {path}")["state"], "ready")
         self.erase("eve")
         self.assertEqual(self.node.ask("GET", "/v1/reviews?leaderboard=drafted")["reviews"], [])
 
@@ -141,13 +142,16 @@ class Results(BoardTest):
         self.play(ann=7)
         self.next_day()
         self.erase("cid")
-        (cheat,) = eventually(lambda: [score["id"] for score in self.do("GET /scores/ann")["scores"] if score["score"] == 7])
+        self.node.catch_up("feed")
+        (cheat,) = (score["id"] for score in self.do("GET /scores/ann")["scores"] if score["score"] == 7)
         self.do(f"PUT /strikes/{cheat}")
         self.assertEqual(self.ranks(), {"eve": 1, "ann": 2, "bob": 3, "dan": 5})
         path = f"/replays/{self.do('POST /replays', {'without_users': ['eve']})['id']}"
-        eventually(lambda: self.do(f"GET {path}")["state"] == "ready")
+        self.node.catch_up("feed", "replays")
+        self.assertEqual(self.do(f"GET {path}")["state"], "ready")
         self.do(f"POST {path}/adopt")
-        eventually(lambda: self.do(f"GET {path}")["state"] == "adopted")
+        self.node.catch_up("feed", "replays")
+        self.assertEqual(self.do(f"GET {path}")["state"], "adopted")
         self.assertEqual(self.ranks(), {"ann": 1, "bob": 2, "dan": 4})
         self.node.restart(orderly=False)
         self.assertEqual(self.ranks(), {"ann": 1, "bob": 2, "dan": 4})
@@ -184,7 +188,8 @@ class Results(BoardTest):
         self.start("returning", windows=windows, rewards=[], expire={"idle_days": 60, "seasons_kept": 1})
         self.play(eve=90, ann=1)
         self.do("PATCH ", {"windows": windows[:1]})
-        (cheat,) = eventually(lambda: self.do("GET /scores/eve")["scores"])
+        self.node.catch_up("feed")
+        (cheat,) = self.do("GET /scores/eve")["scores"]
         self.do(f"PUT /strikes/{cheat['id']}")
         for _ in range(3):
             self.next_day()

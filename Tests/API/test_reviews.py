@@ -5,7 +5,7 @@ import urllib.request
 
 from fixtures.players import PlayerTest
 from laureld import Document
-from waiting import PATIENCE, eventually
+from waiting import PATIENCE
 
 BEYOND = {"rule": "beyond", "score": 500, "then": "hide"}
 WEEK: Document = {"now": "2031-03-05T12:00:00Z", "windows": [{"name": "week", "every": "week"}]}
@@ -33,7 +33,8 @@ class Reviews(PlayerTest):
         self.node.ask("POST", "/v1/scores/update", {"updates": [{"leaderboard": "cup", "user": "fay", "score": n} for n in (1, 999)]})
         self.node.ask("POST", "/v1/scores/atomic", {"updates": [{"leaderboard": "cup", "user": "gus", "score": 999}]})
         self.node.on("cup", "POST /clock", seconds=7 * 86400)
-        closed = eventually(lambda: self.events("leaderboard=cup&type=season.closed"))
+        self.node.catch_up("due_work", "feed")
+        closed = self.events("leaderboard=cup&type=season.closed")
         self.assertEqual([entry["user"] for entry in closed[0]["data"]["first"]], ["ann"])
         self.assertEqual({event["data"]["user"] for event in self.events("leaderboard=cup&type=leader.changed")}, {"ann"})
         self.assertEqual([review["user"] for review in self.reviews("leaderboard=cup")], ["gus", "fay", "eve"])
@@ -194,7 +195,8 @@ class Reviews(PlayerTest):
             self.node.ask("PUT", path)
             self.node.ask("DELETE", path)
         self.node.on("lead", "DELETE /entries/max")
-        eventually(lambda: self.events("leaderboard=lead&type=entry.removed"))
+        self.node.catch_up("due_work", "feed")
+        self.assertTrue(self.events("leaderboard=lead&type=entry.removed"))
         leads = [event["data"] for event in self.events("leaderboard=lead&type=leader.changed")]
         for window in (None, "week"):
             self.assertEqual([lead["user"] for lead in leads if lead.get("window") == window], ["ann", "max"] * 4 + ["ann"])

@@ -199,7 +199,8 @@ class Rivals(PlayerTest, BoardTest):
                     self.do("DELETE /entries/ann")
                 self.next_day()
                 self.next_day()
-                eventually(lambda: self.do("GET /top")["total"] == 1)
+                self.node.catch_up("due_work")
+                self.assertEqual(self.do("GET /top")["total"], 1)
                 self.mark(old)
                 self.node.restart(orderly=False)
                 self.play(ann=1)
@@ -218,7 +219,8 @@ class Rivals(PlayerTest, BoardTest):
                          [("t 17", None, True), ("t 17", "2031-03-03", True)])
         self.assertEqual({self.open(each["attachment_path"], player("ann")).read() for each in items}, {b"ghost"})
         self.next_day()
-        eventually(lambda: len(self.inbox()["rewards"]) == 21)
+        self.node.catch_up("due_work")
+        self.assertEqual(len(self.inbox()["rewards"]), 21)
         self.assertEqual((self.claim("ann"), self.news()), ("cup", ["zoë/2!"]))
         self.node.restart(orderly=True)
         self.assertEqual([each["reward"] for each in self.inbox()["rewards"]], ["crown"] + ["medal"] * 19)
@@ -236,7 +238,7 @@ class Rivals(PlayerTest, BoardTest):
         self.assertGreater(len(pages), 1)
         limits = {"name": "some", "scopes": ["read", "write"], "leaderboards": ["many-3*"]}
         key = self.node.administer("POST", "/projects/play/keys", limits)["key"]
-        eventually(lambda: "leaderboards" in self.node.ask("GET", "/v1/leaderboards", key=key))
+        self.assertIn("leaderboards", self.node.ask("GET", "/v1/leaderboards", key=key))
         self.assertEqual([each["leaderboard"] for page in self.pages("pia", key) for each in page["overtaken"]], boards[30:])
         self.assertEqual(self.node.ask("GET", f"/v1/players/pia/inbox?cursor={pages[0]['next']}", key=key)["code"], "foreign_leaderboard")
         self.assertEqual(self.mark(pages[0], "pia", key), "foreign_leaderboard")

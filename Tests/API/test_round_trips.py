@@ -164,6 +164,7 @@ class Accounting(CommandTest):
 
         at = self.top()[0]["updated_at"]
         self.assertNotIn("code", self.ask("POST", "/v1/leaderboards/race/seasons/end?window=week"))
+        # Polls, to show that seasons close by themselves.
         eventually(lambda: any(season["final"] for season in self.ask("GET", "/v1/leaderboards/race/seasons?window=week")["seasons"]))
         self.assertIn("1 late, 0 refused", self.load(f"user,score,at\neve,1,{at}", "--add"))
         self.assertRegex(self.remarks, "row 2: The season .* of the window week is closed")
@@ -237,7 +238,9 @@ class ThreeNodes(unittest.TestCase):
         key = (cluster.data(0) / "admin.key").read_text().strip()
         clients = [self.enterContext(contextlib.closing(Client(port, key))) for port in cluster.ports]
         board = {"id": "race", "dimensions": ["country"]}
-        eventually(lambda: all(client.ask("POST /v1/leaderboards", board).get("code") == "leaderboard_exists" for client in clients))
+        cluster.catch_up("access", "placement")
+        self.assertEqual(clients[0].ask("POST /v1/leaderboards", board).get("id"), "race")
+        self.assertEqual({client.ask("POST /v1/leaderboards", board).get("code") for client in clients}, {"leaderboard_exists"})
 
         def laurel(port: int, *words: str, file: str = "") -> str:
             return run(PROGRAMS / "laurel", *words, f"--http=127.0.0.1:{port}", input=file, env=os.environ | {"LAUREL_KEY": key})

@@ -345,5 +345,6 @@ class StandaloneScripts(ScriptTest):
         client.ask("ZADD", "week", "1", "ann")
         client.ask(*evaluate("redis.call('ZADD', 'week', 2, 'ann') redis.call('ZADD', 'week', 500, 'bob')", []))
         self.assertEqual([review["user"] for review in http.ask("GET /v1/reviews")["reviews"]], ["bob"])
-        eventually(lambda: [each["data"]["user"] for each in http.ask("GET /v1/events?type=score.changed")["events"]]
-                   == ["ann", "ann", "bob"])
+        self.servers.catch_up("feed")
+        events = http.ask("GET /v1/events?type=score.changed")["events"]
+        self.assertEqual([each["data"]["user"] for each in events], ["ann", "ann", "bob"])

@@ -59,7 +59,8 @@ class SelfService(unittest.TestCase):
         self.delete_everything()
         self.end_undo_period()
         with contextlib.suppress(AssertionError):
-            eventually(lambda: not self.traces())
+            # Polls, to show that purging runs by itself.
+            eventually(lambda: not self.traces(), costly=True)
         self.assertEqual(self.traces(), [])
 
     def end_undo_period(self) -> None:
@@ -121,7 +122,8 @@ class SelfService(unittest.TestCase):
         self.user.fill("Leaderboard IDs", "league")
         self.user.press("Save")
         self.user.read("Settings saved.")
-        eventually(lambda: "Only the game's servers" in self.game.request.fetch(self.submission).text())
+        self.servers.catch_up("access")
+        self.assertIn("Only the game's servers", self.game.request.fetch(self.submission).text())
 
     def apply_definitions(self) -> None:
         self.user.choose_from_menu("Members")

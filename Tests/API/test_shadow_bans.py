@@ -4,7 +4,7 @@ import urllib.request
 
 from fixtures.players import PlayerTest, player
 from laureld import Document
-from waiting import PATIENCE, eventually
+from waiting import PATIENCE
 
 RULES: Document = {"now": "2031-03-05T12:00:00Z", "windows": [{"name": "week", "every": "week"}], "dimensions": ["clan"],
                    "tournament": {}, "groups": [{"dimension": "clan"}], "rewards": [{"name": "gold", "rank": 1}]}
@@ -67,7 +67,8 @@ class ShadowBans(PlayerTest):
         self.node.on("told", "PUT /hidden/eve")
         self.node.ask("PUT", "/v1/hidden/eve")
         self.submit("told", "eve", 11)
-        eventually(lambda: len(self.events("user=eve&type=score.changed,entry.hidden,user.hidden")) == 4)
+        self.node.catch_up("feed")
+        self.assertEqual(len(self.events("user=eve&type=score.changed,entry.hidden,user.hidden")), 4)
         first, second = self.events("user=eve&type=score.changed")
         self.assertTrue(second["data"].pop("hidden"))
         self.assertEqual(self.events("", player("eve")), [first, second])

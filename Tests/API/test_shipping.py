@@ -198,7 +198,7 @@ class ThreeNodes(Shipping):
         self.ship("before-resharding")
         admin = ["--admin", f"127.0.0.1:{self.servers.admin}", "--token", f"@{self.servers.data(0)}/operator.key"]
         command = [str(PROGRAMS / "laurel"), "shards", "divide", "--to", "8", "--yes", *admin]
-        eventually(lambda: subprocess.run(command, capture_output=True, check=False, timeout=PATIENCE).returncode == 0)
+        eventually(lambda: subprocess.run(command, capture_output=True, check=False, timeout=PATIENCE).returncode == 0, costly=True)
         self.ship("after-resharding")
         self.laurel("restore-part", self.archive, "--project", "default", "--leaderboard", "coins", "--at", moment, "--replace", *admin)
         self.servers.stop(signal.SIGTERM)

@@ -128,7 +128,7 @@ class ShortPathTests(ConfiguredTest):
         self.assertNotIn("code", self.ask("PUT", "/v1/players/ann", {"name": "Ann the Fast"}))
         self.assertLess(self.status("PUT", "/v1/hidden/banned", self.key), 300)
         self.assertNotIn("code", self.ask("PATCH", "/admin/v1/projects/default/settings", {"player_tokens": SIGNING_KEYS, **settings}))
-        eventually(lambda: self.status("GET", "/v1/leaderboards", token("probe")) == 200)
+        self.assertEqual(self.status("GET", "/v1/leaderboards", token("probe")), 200)
 
     def status(self, method: str, path: str, credential: str) -> int:
         client = self.connect()

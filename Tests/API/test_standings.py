@@ -8,7 +8,7 @@ from urllib.request import Request, urlopen
 
 from laureld import Document
 from restartable import DAY, BoardTest
-from waiting import PATIENCE, eventually
+from waiting import PATIENCE
 
 TRACK = {"name": "track", "of": "run"}
 SUM: Document = {"by": "sum"}
@@ -127,15 +127,18 @@ class OpenStandings(StandingsTest):
         self.start("struck", POINTS)
         self.drive(*LAPS, ("eve", "alps", 1))
         self.check(POINTS)
-        (score,) = eventually(lambda: self.do("GET /scores/eve")["scores"])
+        self.node.catch_up("feed")
+        (score,) = self.do("GET /scores/eve")["scores"]
         self.do(f"PUT /strikes/{score['id']}")
         before = [(1, "bob", 12, 2), (2, "cid", 10, 1), (3, "ann", 10, 2)]
         self.assertEqual(self.table(), before)
         path = "/replays/" + self.do("POST /replays", {"columns": [{"type": "integer", "order": "desc"}]})["id"]
-        eventually(lambda: self.do(f"GET {path}")["state"] == "ready")
+        self.node.catch_up("feed", "replays")
+        self.assertEqual(self.do(f"GET {path}")["state"], "ready")
         self.assertEqual(self.table(), before)
         self.do(f"POST {path}/adopt")
-        eventually(lambda: self.do(f"GET {path}")["state"] == "adopted")
+        self.node.catch_up("feed", "replays")
+        self.assertEqual(self.do(f"GET {path}")["state"], "adopted")
         self.assertEqual(self.table(), [(1, "ann", 15, 2), (1, "bob", 15, 2), (3, "cid", 2, 1)])
 
     def test_clearing_and_expiry(self) -> None:
@@ -147,7 +150,8 @@ class OpenStandings(StandingsTest):
         self.do("POST /undo-clear")
         self.assertEqual(self.table(), before)
         self.do("POST /clock", seconds=5 * 86400)
-        eventually(lambda: self.table() == [])
+        self.node.catch_up("due_work")
+        self.assertEqual(self.table(), [])
         self.assertEqual(self.table(**DAY), before)
 
     def test_refusals(self) -> None:

@@ -204,7 +204,10 @@ class Copies(NodeTest):
 
     def reach(self, state: str) -> str:
         """Returns the replay's problem."""
-        eventually(lambda: self.node.on("xp", f"GET {self.replay}")["state"] == state)
+        if state == "failed":
+            self.node.catch_up("meters")
+        self.node.catch_up("due_work", "feed", "replays")
+        self.assertEqual(self.node.on("xp", f"GET {self.replay}")["state"], state)
         return str(self.node.on("xp", f"GET {self.replay}")["problem"])
 
     def test_snapshots_pause_above_the_plan_until_fewer_are_kept(self) -> None:

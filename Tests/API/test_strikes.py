@@ -11,7 +11,6 @@ from player_tokens import token
 from processes import run
 from stage import SUM, Stage
 from sweep.listeners import Listeners
-from waiting import eventually
 
 
 class WholeHistory(StrikeTest):
@@ -81,7 +80,8 @@ class WholeHistory(StrikeTest):
         self.assertEqual(self.strike("replayed", ids[3]), [])
         self.assertEqual(self.scores("replayed"), {"eve": 81})
         self.node.on("replayed", f"POST {path}/undo")
-        eventually(lambda: self.node.on("replayed", f"GET {path}")["state"] == "ready")
+        self.node.catch_up("feed", "replays")
+        self.assertEqual(self.node.on("replayed", f"GET {path}")["state"], "ready")
         self.assertEqual(self.scores("replayed"), {"eve": 50})
 
     def test_scores_that_a_replay_took_out_stay_out(self) -> None:
@@ -214,7 +214,8 @@ class DefaultHistory(StrikeTest):
     def test_expired_scores_stay_out_of_a_season_that_was_sealed_later(self) -> None:
         self.play("idle", 5, **SUM, **WEEKS, expire={"idle_days": 1})
         self.node.on("idle", "POST /clock", to="2031-03-09T12:00:00Z")
-        eventually(lambda: not self.scores("idle"))
+        self.node.catch_up("due_work")
+        self.assertEqual(self.scores("idle"), {})
         self.submit("idle", "eve", 2)
         self.end_week("idle")
         for score, expected in zip(self.ids("idle", 2), ({"eve": 2}, {}), strict=True):
@@ -229,8 +230,9 @@ class DefaultHistory(StrikeTest):
         self.assertEqual([each["data"]["leaderboard"] for each in exported["unranked_scores"]].count("erased"), 1)
         self.node.ask("DELETE", "/v1/users/eve")
         self.assertEqual(self.node.on("erased", "GET /strikes")["strikes"], [])
-        eventually(lambda: not self.node.ask("GET", "/v1/events?user=eve")["events"])
-        eventually(lambda: not self.sql("SELECT id FROM history_events_1 WHERE member = 'eve'"))
+        self.node.catch_up("feed", "retention")
+        self.assertEqual(self.node.ask("GET", "/v1/events?user=eve")["events"], [])
+        self.assertEqual(self.sql("SELECT id FROM history_events_1 WHERE member = 'eve'"), [])
 
     def test_lists_have_pages_and_ids_belong_to_one_leaderboard(self) -> None:
         ids = self.play("paged", 1, 3, 2)
@@ -257,7 +259,8 @@ class Moderators(Stage):
             return self.ask("POST", "/v1/scores/update", cheat | more, {"Idempotency-Key": key, "Idempotency-Age": str(age)}).get("code")
 
         send("first")
-        (score,) = eventually(lambda: self.ask("GET", f"{self.RACE}/scores/eve")["scores"])
+        self.laureld.catch_up("feed")
+        (score,) = self.ask("GET", f"{self.RACE}/scores/eve")["scores"]
         self.ask("PUT", f"{self.RACE}/strikes/{score['id']}")
         self.assertEqual(
             [send("first"), send("import", at=score["reached_at"]), send("forgotten", 90_000), send("other", 90_000, user="ann")],
@@ -269,14 +272,16 @@ class Moderators(Stage):
         self.ask("PUT", f"{self.RACE}/rules", {"rules": [{"rule": "beyond", "score": 500, "then": "note"}]})
         for score in (30, 9999):
             self.submit("race", "eve", score)
-        (review,) = eventually(lambda: self.ask("GET", "/v1/reviews")["reviews"])
+        self.laureld.catch_up("feed")
+        (review,) = self.ask("GET", "/v1/reviews")["reviews"]
         node = Listeners(self)
         cookie = node.admin.send(Form("POST", "/sign-in", {"token": node.operator}).request(), {}).headers["set-cookie"]
         for action, score in (("strike", 30), ("strike", 30), ("restore", 9999)):
             form = Form("POST", "/p/default/player", {"do": action, "user": "eve", "board": "race", "score": review["id"]})
             self.assertEqual(node.admin.send(form.request(), {"Cookie": cookie}).status, 303)
             self.assertEqual(self.scores("race"), {"eve": score})
-        event = eventually(lambda: self.ask("GET", "/v1/events?type=score.restored")["events"])[0]["data"]
+        self.laureld.catch_up("access", "feed")
+        event = self.ask("GET", "/v1/events?type=score.restored")["events"][0]["data"]
         audit = [(each["action"], each["target"], each["detail"]) for each in self.administer("GET", "/audit")["items"]]
         self.assertEqual([each for each in audit if each[0].startswith("score.")],
                          [(action, "default/race/eve", event["score_id"]) for action in ("score.restore", "score.strike")])

@@ -102,8 +102,8 @@ class TenantLimits(UploadTest):
         self.submit("ann", 1, "race")
         self.do("PATCH", "/admin/v1/projects/race/settings", {"names": {"from_metadata": True}})
         self.do("PATCH", "/admin/v1/plans/small", {"quota": {"stored_bytes": 1}})
-        numbers = iter(range(10_000))
-        eventually(lambda: self.ask("PUT", f"/v1/players/{next(numbers)}", {"name": "Bo"}).get("code") == "plan_limit")
+        self.node.catch_up("meters")
+        self.assertEqual(self.ask("PUT", "/v1/players/0", {"name": "Bo"}).get("code"), "plan_limit")
         client, line = self.connect(), {"leaderboard": "race", "user": "ann", "score": 2, "metadata": {"name": "Ann"}}
         client.request("POST", "/v1/scores/bulk", json.dumps(line), {"X-Api-Key": self.key, "Content-Type": "application/x-ndjson"})
         summary = json.load(client.getresponse())

@@ -39,7 +39,7 @@ class TimeZones(ConfiguredTest):
     def enter_test_project(self) -> None:
         self.ask("POST", "/admin/v1/tenants/default/projects", {"id": "lab", "name": "Lab", "environment": "test"})
         self.key = self.ask("POST", "/admin/v1/projects/lab/keys", {"name": "test", "scopes": ["read", "write", "admin"]})["key"]
-        eventually(lambda: "leaderboards" in self.ask("GET", "/v1/leaderboards"))
+        self.assertIn("leaderboards", self.ask("GET", "/v1/leaderboards"))
 
     def test_days_begin_at_local_midnight(self) -> None:
         self.start()
@@ -102,9 +102,11 @@ class TimeZones(ConfiguredTest):
             self.submit("race", at)
         self.start_with(Oslo=tzif("AAA4"))
         path = "/v1/leaderboards/race/replays/" + self.ask("POST", "/v1/leaderboards/race/replays", {"tie": "last"})["id"]
+        # Polls, to show that replays advance by themselves.
         eventually(lambda: self.ask("GET", path)["state"] == "ready")
         self.ask("POST", f"{path}/adopt")
-        eventually(lambda: self.ask("GET", path)["state"] == "adopted")
+        self.node.catch_up("feed", "replays")
+        self.assertEqual(self.ask("GET", path)["state"], "adopted")
         self.assertEqual([(each["begin"][:13], each["entries"]) for each in self.seasons("race")], [("2024-01-10T05", 2)])
 
     def test_players_stay_in_an_event_that_they_joined_under_other_rules(self) -> None:

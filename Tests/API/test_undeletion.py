@@ -10,7 +10,6 @@ from html_forms import Form, Page, link
 from laureld import Document
 from restartable import NodeTest
 from stage import SUM
-from waiting import eventually
 
 PRIZES: Document = {"now": "2031-03-05T12:00:00Z", "windows": [{"name": "week", "every": "week"}],
                     "rewards": [{"name": "gold", "rank": 1}]}
@@ -49,11 +48,15 @@ class Undeletion(NodeTest):
         self.assertEqual(response.get("id"), "race", response)
 
     def events(self, types: str, count: int) -> list[Document]:
-        return list(eventually(lambda: len(found := self.node.ask("GET", f"/v1/events?type={types}")["events"]) >= count and found))
+        self.node.catch_up("feed")
+        found = list(self.node.ask("GET", f"/v1/events?type={types}")["events"])
+        self.assertGreaterEqual(len(found), count)
+        return found
 
     def end_week(self) -> None:
         self.node.on("race", "POST /clock", to="2031-03-12T12:00:00Z")
-        eventually(lambda: self.node.on("race", "GET /rewards", **W10)["final"])
+        self.node.catch_up("due_work")
+        self.assertTrue(self.node.on("race", "GET /rewards", **W10)["final"])
 
     def claim(self, user: str) -> str:
         response = self.node.on("race", f"POST /rewards/{user}/claim", **W10)
@@ -95,11 +98,14 @@ class Undeletion(NodeTest):
         self.assertEqual([self.node.ask("GET", f"/v1/{name}")[name] for name in ("leaderboards", "reviews")], [[], []])
         self.assertEqual(len(self.node.ask("GET", "/v1/users/ann/export")["reviews"]), 1)
         self.limit(leaderboards=1)
-        eventually(lambda: "id" in self.node.ask("POST", "/v1/leaderboards", {"id": "other"}))
-        # Shards learn of each other's holdings within a second.
-        eventually(lambda: self.node.on("race", "POST /undelete").get("code") == "plan_limit" or self.node.on("race", "DELETE"))
+        self.node.catch_up("meters")
+        self.assertIn("id", self.node.ask("POST", "/v1/leaderboards", {"id": "other"}))
+        # Shards learn of each other's holdings only when those are counted.
+        self.node.catch_up("meters")
+        self.assertEqual(self.node.on("race", "POST /undelete").get("code"), "plan_limit")
         self.delete("other")
-        eventually(lambda: "id" in self.node.on("race", "POST /undelete"))
+        self.node.catch_up("meters")
+        self.assertIn("id", self.node.on("race", "POST /undelete"))
         self.assertEqual(len(self.node.ask("GET", "/v1/reviews")["reviews"]), 1)
 
     def test_strikes_and_replays_ignore_another_with_the_id(self) -> None:
@@ -120,17 +126,21 @@ class Undeletion(NodeTest):
         self.assertEqual(self.scores("race"), {"eve": 20})
         replay = f"/replays/{self.node.on('race', 'POST /replays', {'columns': [{'operator': 'sum'}]})['id']}"
         self.node.on("race", f"POST {replay}/adopt")
-        eventually(lambda: self.node.on("race", f"GET {replay}")["state"] == "adopted")
+        self.node.catch_up("feed", "replays")
+        self.assertEqual(self.node.on("race", f"GET {replay}")["state"], "adopted")
         self.assertEqual(self.scores("race"), {"eve": 30})
         # The job gives the replay up, and resumes it after the undeletion.
         second = self.delete()
         self.create("race")
-        eventually(lambda: self.node.on("race", f"GET {replay}")["state"] == "failed")
+        self.node.catch_up("feed", "replays")
+        self.assertEqual(self.node.on("race", f"GET {replay}")["state"], "failed")
         self.delete()
         self.undelete(second)
-        eventually(lambda: self.node.on("race", f"GET {replay}")["state"] == "adopted")
+        self.node.catch_up("feed", "replays")
+        self.assertEqual(self.node.on("race", f"GET {replay}")["state"], "adopted")
         self.node.on("race", f"POST {replay}/undo")
-        eventually(lambda: self.scores("race") == {"eve": 20})
+        self.node.catch_up("feed", "replays")
+        self.assertEqual(self.scores("race"), {"eve": 20})
 
     def test_a_retry_counts_once_in_each_leaderboard_that_had_the_id(self) -> None:
         def retry() -> int:
@@ -159,7 +169,8 @@ class Undeletion(NodeTest):
         self.undelete(first)
         self.end_week()
         self.assertEqual((self.scores("race", **W10), self.claim("ann")), ({"ann": 1}, "no_reward"))
-        closings = eventually(lambda: len(found := self.node.ask("GET", "/v1/events?type=season.closed")["events"]) == 2 and found)
+        closings = self.events("season.closed", 2)
+        self.assertEqual(len(closings), 2)
         self.assertEqual(closings[0]["id"], closings[1]["id"])
 
     def test_a_loop_doesnt_displace_an_accident(self) -> None:

@@ -2,12 +2,12 @@
 
 import csv
 import re
+import time
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
 from fixtures.display import BOARD, HOME, PAGE, DisplayTest
 from html_forms import Form, Page, link
-from waiting import eventually
 
 # No test runs into the end of this week.
 WEEK = {"name": "weekly", "every": "week", "weekday": f"{datetime.now(UTC) - timedelta(days=2):%A}".lower()}
@@ -29,10 +29,13 @@ class Winners(DisplayTest):
         return found + (self.players(following[1]) if following else [])
 
     def end_season(self, state: str = "on hold|settled") -> str:
-        """Returns the season's query. A season closes a moment after it ends, even without a grace period."""
+        """Returns the season's query."""
         self.assertEqual(self.post(f"{PAGE}/end", {"do": "end"}), 303)
         season = "window=weekly&season=" + link(self.response.headers["location"]).fields["season"]
-        eventually(lambda: re.search(rf"The result of \S+ is ({state})", self.words(f"{PAGE}/result?{season}")))
+        # The season ends a millisecond after the request.
+        time.sleep(0.002)
+        self.node.catch_up("due_work")
+        self.assertRegex(self.words(f"{PAGE}/result?{season}"), rf"The result of \S+ is ({state})")
         return season
 
     def test_a_result_is_pending_between_the_end_and_the_closing(self) -> None:

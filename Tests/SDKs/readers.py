@@ -6,7 +6,6 @@ import re
 from laureld import PROGRAMS, REPOSITORY
 from processes import run
 from stage import Stage
-from waiting import eventually
 
 
 class Reader(Stage):
@@ -25,4 +24,4 @@ class Reader(Stage):
     def set_secret(self) -> None:
         self.environment["PLAYERS_SECRET"] = self.shell(self.example("sh", "PLAYERS_SECRET") + "echo $PLAYERS_SECRET").split()[-1]
         former = {"Authorization": f"Bearer {self.environment['LAUREL_TOKEN']}"}
-        eventually(lambda: self.ask("GET", "/v1/leaderboards", None, former).get("status") == 401)
+        self.assertEqual(self.ask("GET", "/v1/leaderboards", None, former).get("status"), 401)

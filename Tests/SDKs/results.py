@@ -6,7 +6,6 @@ from guests import LOST_GUEST
 from laureld import Document
 from sdk_driver import Driver
 from stage import SUM, Stage
-from waiting import eventually
 
 BOARD = "/v1/leaderboards/race"
 ANN = "a/n n"
@@ -90,7 +89,8 @@ class Moderation(Results):
         self.start()
         self.submit("race", ANN, 2)
         self.check("submit", {"user": ANN, "score": str(BIG), "metadata": GOLD})
-        eventually(lambda: len(self.driver.call("scores", user=ANN)["scores"]) == 2)
+        self.laureld.catch_up("feed")
+        self.assertEqual(len(self.driver.call("scores", user=ANN)["scores"]), 2)
         honest, cheat = (event["id"] for event in self.ask("GET", "/v1/events?type=score.changed")["events"])
         first = self.check("scores", {"user": ANN, "limit": 1}, scores=[[cheat, ANN, str(BIG), GOLD, False]])
         self.check("scores", {"user": ANN, "cursor": first["cursor"]}, scores=[[honest, ANN, "2", None, False]], cursor=None)

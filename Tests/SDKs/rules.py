@@ -181,7 +181,8 @@ class Rules(Results):
     def block(self, user: str, is_blocked: bool) -> None:
         self.ask("PUT" if is_blocked else "DELETE", f"/v1/blocked/{user}")
         headers = {"Authorization": f"Bearer {token(user)}"}
-        eventually(lambda: (self.ask("GET", "/v1/leaderboards", None, headers).get("code") == "player_blocked") == is_blocked)
+        self.laureld.catch_up("access")
+        self.assertEqual(self.ask("GET", "/v1/leaderboards", None, headers).get("code") == "player_blocked", is_blocked)
 
     def age_records(self, hours: int) -> None:
         for notes in self.store.glob("missing"):
@@ -225,7 +226,7 @@ class Rules(Results):
     def test_each_try_is_signed_anew(self) -> None:
         self.create("race", SUM)
         self.configure(submit_secret=SECRET)
-        eventually(lambda: self.ask("POST", "/v1/scores/update", {"updates": []}).get("code") == "signature_invalid")
+        self.assertEqual(self.ask("POST", "/v1/scores/update", {"updates": []}).get("code"), "signature_invalid")
         # The node refuses signatures from the second of its start.
         second = int(time.time())
         eventually(lambda: int(time.time()) > second)

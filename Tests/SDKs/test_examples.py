@@ -172,10 +172,6 @@ class Documents(Reader):
 
     def prepare(self, method: str, route: str) -> None:
         """Waits for what the server does in the background, and finds the ids that a reader would copy."""
-        def replay() -> Any:
-            (found,) = self.ask("GET", "/v1/leaderboards/race/replays")["replays"]
-            return found["state"] in ("ready", "adopted") and found["id"]
-
         def review() -> Any:
             self.submit("race", "cheat", self.scores("race").get("cheat", 900) + 1)
             return self.ask("GET", "/v1/reviews")["reviews"]
@@ -211,9 +207,13 @@ class Documents(Reader):
         if route.endswith("/purge"):
             self.ask("DELETE", "/v1/leaderboards/race")
         if "{score}" in route:
-            self.proxy.names["SCORE_ID"] = eventually(lambda: self.ask("GET", "/v1/leaderboards/race/scores/ann")["scores"])[-1]["id"]
+            self.laureld.catch_up("feed")
+            self.proxy.names["SCORE_ID"] = self.ask("GET", "/v1/leaderboards/race/scores/ann")["scores"][-1]["id"]
         if "{replay}" in route:
-            self.proxy.names["REPLAY_ID"] = eventually(replay)
+            self.laureld.catch_up("feed", "replays")
+            (replay,) = self.ask("GET", "/v1/leaderboards/race/replays")["replays"]
+            self.assertIn(replay["state"], ("ready", "adopted"))
+            self.proxy.names["REPLAY_ID"] = replay["id"]
         if (method, route) == ("POST", "/v1/reviews/{id}"):
             self.proxy.names["REVIEW_ID"] = eventually(review)[0]["id"]
 
@@ -345,7 +345,7 @@ class Browser(Reader):
         self.assertLessEqual(max(map(len, code.splitlines())), 120)
         self.assertNotRegex(rest, "(?i)laurel|fetch")
         (game / "index.html").write_text(html.replace("YOUR_KEY", key))
-        eventually(lambda: "entries" in self.ask("GET", "/v1/leaderboards/harbour/top", None, {"Authorization": f"Bearer {key}"}))
+        self.assertIn("entries", self.ask("GET", "/v1/leaderboards/harbour/top", None, {"Authorization": f"Bearer {key}"}))
 
         mona, rival = self.context.new_page(), self.enterContext(self.browser.new_page())
         rival.set_default_timeout(PATIENCE * 1000)

@@ -10,7 +10,7 @@ final class AdminNode {
     init(_ directory: TemporaryDirectory, settings: [String] = [], environment: [String: String] = [:]) throws {
         self.directory = directory.path
         laureld = try Laureld(
-            data: directory.path + "/laurel-data", settings: Laureld.quietSettings + ["admin=127.0.0.1:0"] + settings,
+            data: directory.path + "/laurel-data", settings: Laureld.quietSettings + Laureld.adminSettings + settings,
             environment: environment)
         address = try Self.address(of: laureld.process)
     }
@@ -30,6 +30,8 @@ final class AdminNode {
                 .trimmingCharacters(in: .newlines)
         }
     }
+
+    func catchUp(_ only: String...) throws { try laureld.catchUp(only) }
 
     struct Outcome {
         var status: ChildProcess.Status

@@ -122,6 +122,23 @@ final class LaureldCluster {
         }
     }
 
+    /// Runs the due background jobs on all nodes, or only these kinds, and waits for them. The first node needs the
+    /// admin API.
+    func catchUp(_ only: String...) throws {
+        struct Members: Decodable {
+            struct Member: Decodable { var state, zone: String }
+            var items: [Member]
+        }
+        let first = nodes[0].laureld
+        // The call covers the nodes that the first one knows, and a node can be ready before it is known.
+        try eventually("the first node knows the others") { () -> Void? in
+            let members: Members = try first.administer("GET", "nodes").decoded()
+            let knownCount = members.items.count { $0.state == "alive" && !$0.zone.isEmpty }
+            return knownCount >= nodes.count(where: \.isRunning) ? () : nil
+        }
+        try first.catchUp(only)
+    }
+
     /// The size of a stream of the log, according to JetStream.
     func byteCount(of stream: String) throws -> Int {
         try askLog("STREAM.INFO.\(stream)", for: /"state":\{"messages":\d+,"bytes":(\d+)/)
@@ -151,7 +168,7 @@ final class LaureldCluster {
 
 /// A `Laureld` in a cluster, with a client that keeps its connection. It may need other nodes to become ready.
 final class ClusterNode {
-    private let laureld: Laureld
+    fileprivate let laureld: Laureld
     let client: Client
     private(set) var isRunning = true
 

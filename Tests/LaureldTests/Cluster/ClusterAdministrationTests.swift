@@ -77,8 +77,9 @@ extension RealClusters {
             }
 
             func untilHealthy() throws {
+                try cluster.catchUp("access", "placement")
                 var last = ""
-                // Each attempt is a process of its own.
+                // Health also depends on the log's replicas. Each attempt is a process of its own.
                 for _ in 0..<200 {
                     let status = try laurel("cluster", "status")
                     if status.code == 0 { return }
@@ -140,7 +141,8 @@ extension RealClusters {
 
             #expect(try site.laurel("nodes", "resume", id).code == 0)
             try site.write(24)
-            try eventually("it owns shards again") { try site.node(1)["owned"] as? Int ?? 0 > 0 ? () : nil }
+            try site.cluster.catchUp("access", "placement")
+            #expect(try site.node(1)["owned"] as? Int ?? 0 > 0)
             try site.write(24)
             #expect(try site.points() == 217)
             let verified = try site.laurel("shards", "verify")
@@ -160,12 +162,12 @@ extension RealClusters {
             try site.write(36)
             let owner = try #require(try site.shard(3)["owner"] as? String)
             let target = try #require(try site.nodes().compactMap { $0["id"] as? String }.first { $0 != owner })
-            // A new cluster may still be spreading its shards.
             #expect(try site.laurel("shards", "move", "3", "--to", owner).code == 0)
             let planned = try site.laurel("shards", "move", "3", "--to", target, "--dry-run")
             #expect(planned.output.contains(target))
             #expect(try site.shard(3)["pinned_to"] as? String == owner)
-            try eventually("it stays with its owner") { try site.shard(3)["owner"] as? String == owner ? () : nil }
+            try site.cluster.catchUp("access", "placement")
+            #expect(try site.shard(3)["owner"] as? String == owner)
             let moved = try site.laurel("shards", "move", "3", "--to", target)
             #expect(moved.code == 0, "\(moved.complaint)")
             let name = try #require(try site.nodes().first { $0["id"] as? String == target }?["name"] as? String)
@@ -182,14 +184,14 @@ extension RealClusters {
 
             let quarantined = try site.laurel("shards", "quarantine", "3", "--reason", "a doubt")
             #expect(quarantined.code == 0, "\(quarantined.complaint)")
-            try eventually("nobody owns it") { try site.shard(3)["owner"] as? String == nil ? () : nil }
+            try eventually("nobody owns it", isCostly: true) { try site.shard(3)["owner"] as? String == nil ? () : nil }
             let ill = try site.laurel("cluster", "status")
             #expect(ill.code == 6)
             #expect(ill.output.contains("1 shard is quarantined: 3"))
             #expect(ill.output.contains("a doubt"))
             #expect(try site.cluster.nodes[2].stop() == .exited(0))
             try site.cluster.add(2)
-            try eventually("all nodes are there") {
+            try eventually("all nodes are there", isCostly: true) {
                 try site.nodes().filter { $0["state"] as? String == "alive" }.count == 3 ? () : nil
             }
             #expect(try site.shard(3)["state"] as? String == "quarantined")
@@ -207,7 +209,7 @@ extension RealClusters {
                 "log", "inspect", "3", "--from", "\(records[1]["position"] as? Int ?? 0)", "--limit", "2")
             #expect(tail.code == 0)
             #expect(tail.output.split(separator: "\n").count == 3)
-            try eventually("there are checkpoints") {
+            try eventually("there are checkpoints", isCostly: true) {
                 let listed = try site.laurel("checkpoint", "list", "--json").json()["items"] as? [Any]
                 return (listed?.count ?? 0) > 0 ? () : nil
             }
@@ -241,7 +243,7 @@ extension RealClusters {
                     + "SUB _INBOX.test 1\r\nPUB $JS.API.CONSUMER.CREATE.LRL-test-0.rows _INBOX.test \(body.utf8.count)\r\n"
                     + body + "\r\n")
             _ = try connection.receiveLine()
-            try eventually("it is listed, with what is kept for it") {
+            try eventually("it is listed, with what is kept for it", isCostly: true) {
                 let rows = try consumers()
                 return rows.count == 1 && rows[0]["unacknowledged"] as? Int ?? 0 > 0 ? () : nil
             }

@@ -259,7 +259,7 @@ final class LaureldRegions {
             log: try JetStreamCluster(
                 { $0.domain("eu") + "leafnodes { listen: $LAUREL_NATS_LEAF_LISTEN }\n" },
                 environment: { ["LAUREL_NATS_LEAF_LISTEN": leaves[$0]] })
-        ) { _ in ofEU + (startingUS ? [] : ["cluster-log-bytes=\(Self.logBytesOfEU)", "checkpoint-seconds=2"]) }
+        ) { _ in ofEU + (startingUS ? [] : Self.smallLogSettings) }
         let urls = leaves.map { "\"nats-leaf://laurel:log%20pass@\($0)\"" }.joined(separator: ", ")
         us = try LaureldCluster(
             nodes: 1,
@@ -289,6 +289,8 @@ final class LaureldRegions {
     }
 
     private static let logBytesOfEU = 1 << 20
+    private static let smallLogSettings =
+        ["cluster-log-bytes=\(logBytesOfEU)", "checkpoint-seconds=2"] + Laureld.adminSettings
     /// Where `eu-cup` lies.
     private static let shard = 1
     private static let stream = "LRL-eu-cluster-\(shard % 3)"
@@ -306,8 +308,10 @@ final class LaureldRegions {
         try eventually("the log has room") {
             try eu.byteCount(of: Self.stream) < Self.logBytesOfEU / 4 * 3 ? () : nil
         }
-        // The node checks the log's size once a second, and refuses writes until it has.
-        try eventually("the node has noticed the room") { try fill(1) ? () : nil }
+        // The node refuses writes until it has checked the log's size. One call would do these in the opposite order.
+        try eu.catchUp("checkpoints")
+        try eu.catchUp("due_work")
+        guard try fill(1) else { throw Failure("the log has room, but a write was refused\n\(eu.story)") }
     }
 
     /// Writes scores of about 1 KB each. False if they were refused.

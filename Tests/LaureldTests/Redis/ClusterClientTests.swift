@@ -57,11 +57,11 @@ extension RealClusters {
                 try #require(outcome.code == 0, "\(outcome.complaint)")
             }
             let key = try String(contentsOfFile: data + "/shop.key", encoding: .utf8).trimmingCharacters(in: .newlines)
+            try cluster.catchUp("access", "placement")
             for node in cluster.nodes {
                 let client = Client(port: node.client.port, key: key)
-                _ = try eventually("the node accepts the key") { () -> Bool? in
-                    (try? client.get("/v1/leaderboards"))?.status == 200 ? true : nil
-                }
+                let response = try client.get("/v1/leaderboards")
+                try #require(response.status == 200, "\(response.text)")
             }
             return key
         }

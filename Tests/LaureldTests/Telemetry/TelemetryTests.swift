@@ -111,13 +111,14 @@ extension RealClusters {
                     "leader.changed"
                 ).code == 0)
             // A cluster is healthy while shards move, but a trace stays with the former owner.
-            try eventually("the cluster is at rest", isCostly: true) { () -> Void? in
+            try cluster.catchUp("access", "placement")
+            // Health also depends on the log's replicas.
+            let status = try eventually("the cluster is healthy", isCostly: true) {
                 let outcome = try laurel("cluster", "status", "--json")
-                guard outcome.code == 0 else { return nil }
-                let status = try outcome.json()
-                let ownerCount = (status["nodes"] as? [[String: Any]])?.count { $0["owned"] as? Int ?? 0 > 0 }
-                return ownerCount == 2 && (status["moves"] as? [Any])?.isEmpty == true ? () : nil
+                return outcome.code == 0 ? try outcome.json() : nil
             }
+            let ownerCount = (status["nodes"] as? [[String: Any]])?.count { $0["owned"] as? Int ?? 0 > 0 }
+            try #require(ownerCount == 2 && (status["moves"] as? [Any])?.isEmpty == true, "\(status)")
             // Each leaderboard through both nodes.
             for number in 0..<8 {
                 let board = "race-\(number / 2)"

@@ -65,12 +65,12 @@ extension RealClusters {
             for node in cluster.nodes { try node.stop() }
             try site.putStoresBack()
             for index in 0..<2 { try cluster.add(index) }
-            try eventually("it is released") {
+            try eventually("it is released", isCostly: true) {
                 try site.laurel("shards", "release", "0", "--accept-loss", "--from-checkpoint", "--yes").code == 0
                     ? () : nil
             }
             try cluster.add()
-            try eventually("both have it") { try site.laurel("shards", "verify").code == 0 ? () : nil }
+            try eventually("both have it", isCostly: true) { try site.laurel("shards", "verify").code == 0 ? () : nil }
             #expect(try site.laurel("log", "inspect", "0").code == 0)
             for node in 0..<2 { #expect(try site.score(at: node) == 6, "\(cluster.story)") }
         }
@@ -93,7 +93,7 @@ extension RealClusters {
             for _ in 0..<5 { try cluster.add() }
             let quarantined = try site.laurel("shards", "quarantine", "0", "--reason", "a doubt")
             #expect(quarantined.code == 0, "\(quarantined.complaint)")
-            try eventually("all have let go") {
+            try eventually("all have let go", isCostly: true) {
                 let views = try site.laurel("shards", "show", "0", "--json").json()["views"] as? [[String: Any]]
                 let isOver = views?.allSatisfy { $0["role"] as? String == "vacant" && $0["quarantine"] is String }
                 return views?.count == 2 && isOver == true ? () : nil
@@ -101,7 +101,7 @@ extension RealClusters {
             try site.putStoresBack()
 
             // Until the servers have found together.
-            let dry = try eventually("what is lost is known") {
+            let dry = try eventually("what is lost is known", isCostly: true) {
                 let answer = try site.laurel("shards", "release", "0", "--accept-loss", "--dry-run", "--json")
                 return answer.code == 0 ? try answer.json() : nil
             }

@@ -25,7 +25,8 @@ extension RealProcess {
                 #expect(try node.run("log", "inspect", "4").code == 3)
                 #expect(try node.run("log", "inspect", "2", "--limit", "0").code == 2)
 
-                try eventually("there are checkpoints of all shards") {
+                // Polls, to show that checkpoints are taken by themselves.
+                try eventually("there are checkpoints of all shards", isCostly: true) {
                     let listed = try node.run("checkpoint", "list", "--json").json()["items"] as? [[String: Any]] ?? []
                     return Set(listed.compactMap { $0["shard"] as? Int }).count == 4 ? () : nil
                 }

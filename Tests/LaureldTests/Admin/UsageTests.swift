@@ -55,7 +55,10 @@ extension RealProcess {
             try await TemporaryDirectory.with { directory in
                 let first = try AdminNode(directory, settings: ["redis=127.0.0.1:0"])
                 try serve(first.laureld)
-                try eventually("the requests are reported") { try now(first)["requests"] == 15 ? () : nil }
+                // Polls, to show that requests are reported by themselves.
+                try eventually("the requests are reported", isCostly: true) {
+                    try now(first)["requests"] == 15 ? () : nil
+                }
                 for _ in 0..<5 { _ = try first.laureld.client().page("runs/top") }
                 try first.laureld.client().submit("runs", "last", 9)
                 try first.laureld.kill()

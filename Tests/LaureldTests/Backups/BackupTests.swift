@@ -235,7 +235,7 @@ extension RealProcess {
                 }
                 try client.submit("b", "u", 5)
                 let shards = directory.path + "/backup/shards"
-                try eventually("there are checkpoints") {
+                try eventually("there are checkpoints", isCostly: true) {
                     let pieces = try client.submit("b", "u", 1)
                     return pieces.status == 200 && (try? backUp(node, "--full", "--no-verify").code) == 0
                         && FileManager.default.subpaths(atPath: shards)?.contains { $0.contains("checkpoint-") } == true

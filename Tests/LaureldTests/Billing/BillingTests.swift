@@ -16,9 +16,8 @@ extension RealProcess {
                 var first = steps[..<2]
                 first[1].commands.replace("-d \"$3 days ago\"", with: "-d \"2026-11-19 12:00 UTC $3 days ago\"")
                 #expect(try node.surprises(in: first) == [])
-                try eventually("all are counted") {
-                    try node.sum("scores", of: "analytics", "activity", "default") == 7 ? () : nil
-                }
+                try node.catchUp("feed")
+                #expect(try node.sum("scores", of: "analytics", "activity", "default") == 7)
                 #expect(try node.surprises(in: steps[2...]) == [])
                 #expect(try node.laureld.stop() == .exited(0))
             }
@@ -35,9 +34,8 @@ extension RealProcess {
                 for (hour, part) in parts {
                     let node = try AdminNode(directory, settings: settings, at: "2026-\(hour):00:00Z")
                     if part.endIndex == steps.endIndex {
-                        try eventually("November is closed", isCostly: true) {
-                            try node.run("statements", "list", "acme").output.contains("closed") ? () : nil
-                        }
+                        try node.catchUp("meters")
+                        #expect(try node.run("statements", "list", "acme").output.contains("closed"))
                     }
                     #expect(try node.surprises(in: part) == [])
                     #expect(try node.laureld.stop() == .exited(0))
@@ -92,10 +90,8 @@ extension RealProcess {
                     if round % 3 != 0 { try server.start() }
                 }
                 node = try AdminNode(directory, settings: settings)
+                try node.catchUp("feed", "meters")
                 for report in [("usage", "meters"), ("analytics", "activity")] {
-                    try eventually("all are counted") {
-                        try node.sum("scores", of: report.0, report.1, "default") >= scoreCount ? () : nil
-                    }
                     #expect(try node.sum("scores", of: report.0, report.1, "default") == scoreCount)
                 }
                 #expect(try node.sum("new", of: "analytics", "players", "default") == players.count)
@@ -120,25 +116,21 @@ extension RealProcess {
                 node = try AdminNode(directory)
                 #expect(try node.sum("requests", of: "usage", "keys", "default") == 10)
                 client = node.laureld.client()
-                var number = 0
-                func refusal(_ path: String, _ body: (Int) -> String) throws -> String {
-                    try eventually("\(path) is refused") {
-                        number += 1
-                        let answer = try client.post(path, body(number))
-                        return answer.status == 403 ? answer.text : nil
-                    }
+                func refusal(_ path: String, _ body: String) throws -> String {
+                    try node.catchUp("meters")
+                    let answer = try client.post(path, body)
+                    #expect(answer.status == 403, "\(answer.text)")
+                    return answer.text
                 }
-                #expect(
-                    try refusal("/v1/leaderboards") { Client.points("new\($0)") }.contains(
-                        "before new leaderboards are refused"))
+                let leaderboard = try refusal("/v1/leaderboards", Client.points("new"))
+                #expect(leaderboard.contains("before new leaderboards are refused"))
                 let key = try node.run("keys", "create", "--project", "default", "--name", "new")
                 #expect(key.code == 1 && key.complaint.contains("Scores are still taken"), "\(key)")
                 try client.submit("race", "late", 1)
                 #expect(try client.ranking("race").count == 10)
                 #expect(try node.run("settings", "set", "default", "stop_at_limits=true").code == 0)
-                #expect(
-                    try refusal("/v1/scores/update") { #"{"leaderboard":"race","user":"u\#($0)","score":1}"# }.contains(
-                        "plan_limit"))
+                let score = try refusal("/v1/scores/update", #"{"leaderboard":"race","user":"new","score":1}"#)
+                #expect(score.contains("plan_limit"))
                 #expect(try node.laureld.stop() == .exited(0))
             }
         }

@@ -4,29 +4,16 @@ import Testing
 
 /// A page that shows a part of a list says so, and leads to the rest.
 extension RealProcess.DashboardTests {
-    /// Asks the admin API as the operator, which is quicker than starting the command.
-    @discardableResult
-    private func administer(_ node: AdminNode, _ method: String, _ path: String, _ json: String? = nil) throws -> String
-    {
-        let connection = try HTTPConnection(port: try Visitor(node).port)
-        let headers = [("Authorization", "Bearer " + (try node.token)), ("Content-Type", "application/json")]
-        try connection.send(
-            HTTPConnection.request(method, "/admin/v1/" + path, headers: headers, body: json.map { Array($0.utf8) }))
-        let answer = try connection.receive()
-        try #require(answer.status < 300, "\(answer.text)")
-        return answer.text
-    }
-
     @Test("Every project and tenant can be reached, however many come before it")
     func manyProjects() async throws {
         try await TemporaryDirectory.with { directory in
             let node = try AdminNode(directory)
             let visitor = try signedIn(node)
             for number in 100...201 {
-                try administer(
-                    node, "POST", "tenants/default/projects", #"{"id":"game-\#(number)","name":"G\#(number)"}"#)
+                try node.laureld.administer(
+                    "POST", "tenants/default/projects", #"{"id":"game-\#(number)","name":"G\#(number)"}"#)
             }
-            try administer(node, "DELETE", "projects/game-100")
+            try node.laureld.administer("DELETE", "projects/game-100")
             #expect(try visitor.ask("GET", "/p/game-100").status == 404)
             let last = try visitor.ask("GET", "/p/game-201")
             #expect(last.status == 200 && last.text.contains(#"aria-current="true">G201"#))
@@ -36,8 +23,8 @@ extension RealProcess.DashboardTests {
             let rest = try visitor.ask("GET", "/p?after=game-199").text
             #expect(rest.contains(">G201<") && !rest.contains("More projects"))
             for number in 10...29 {
-                try administer(
-                    node, "POST", "tenants", #"{"id":"studio-\#(number)","name":"S\#(number)","plan":"free"}"#)
+                try node.laureld.administer(
+                    "POST", "tenants", #"{"id":"studio-\#(number)","name":"S\#(number)","plan":"free"}"#)
             }
             let customers = try visitor.ask("GET", "/customers").text
             #expect(customers.contains("/p?tenant=default") && customers.contains("/customers?after=studio-28"))
@@ -57,9 +44,8 @@ extension RealProcess.DashboardTests {
             #expect(try page("").contains("of the first 100, taken alphabetically"))
             #expect(try page("/leaderboards").contains("leaderboards?after=b299"))
             #expect(try page("/leaderboards?after=b299").contains(">b300</a>"))
-            try eventually("her event names the leaderboard") {
-                try page("/player?user=ann").contains("</strong> of 1 on") ? () : nil
-            }
+            try node.catchUp("feed")
+            #expect(try page("/player?user=ann").contains("</strong> of 1 on"))
             let stranger = try page("/player?user=bob")
             #expect(stranger.contains("user=bob&amp;after=b299") && !stranger.contains("No results for"))
             #expect(try visitor.ask("POST", "/p/default/leaderboards/b300", "do=hide&user=ann").status == 303)
@@ -74,7 +60,9 @@ extension RealProcess.DashboardTests {
         try await TemporaryDirectory.with { directory in
             let node = try AdminNode(directory)
             let visitor = try signedIn(node)
-            for number in 1...20 { try administer(node, "PATCH", "projects/default", #"{"name":"Game \#(number)"}"#) }
+            for number in 1...20 {
+                try node.laureld.administer("PATCH", "projects/default", #"{"name":"Game \#(number)"}"#)
+            }
             let latest = try visitor.ask("GET", "/service").text
             let earlier = try #require(latest.firstMatch(of: /href="(\/service\?before=\d+)"/)).1
             let first = try visitor.ask("GET", String(earlier)).text
@@ -97,14 +85,11 @@ extension RealProcess.DashboardTests {
                 scores.map { #"{"leaderboard":"race","user":"\#($0.0)","score":\#($0.1)}"# }
             ).decoded()
             #expect(summary.accepted == scores.count)
-            let review = try eventually("all wait for a decision") {
-                let page = try visitor.ask("GET", "/p/default/review").text
-                return page.contains("More than 100 scores") ? page : nil
-            }
+            try node.catchUp("feed")
+            let review = try visitor.ask("GET", "/p/default/review").text
+            #expect(review.contains("More than 100 scores"))
             #expect(review.contains(">100+<") && review.contains("More appear as you resolve these"))
-            try eventually("the player's page offers the events that it doesn't show") {
-                try visitor.ask("GET", "/p/default/player?user=ann").text.contains("export all events") ? () : nil
-            }
+            #expect(try visitor.ask("GET", "/p/default/player?user=ann").text.contains("export all events"))
         }
     }
 }

@@ -20,9 +20,7 @@ extension RealProcess.DashboardTests {
             #expect(try visitor.ask("POST", name, "name=+Kart+%3C3").headers["location"] == name + "?was=Default")
             #expect(
                 try visitor.ask("GET", name + "?was=Default").text.contains(#"hidden" name="name" value="Default""#))
-            try eventually("the public page has the name") {
-                try client.get("/b/race").text.contains("data-live>Kart &lt;3") ? () : nil
-            }
+            #expect(try client.get("/b/race").text.contains("data-live>Kart &lt;3"))
         }
     }
 }

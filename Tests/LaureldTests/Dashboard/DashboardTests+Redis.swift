@@ -31,11 +31,9 @@ extension RealProcess.DashboardTests {
             #expect(rules.status == 404 && rules.text.contains("it has no events"))
 
             #expect(try visitor.ask("POST", "/p/default/leaderboards/set", "do=publish").status == 303)
-            let page = try eventually("the public page is there") {
-                let answer = try node.laureld.client().get("/b/set?rows=2&user=p5")
-                return answer.status == 200 ? answer.text : nil
-            }
-            let places = page.matches(of: /<tr data-user="(\w+)".*?>(\d+)</).map { "\($0.2) \($0.1)" }
+            let page = try node.laureld.client().get("/b/set?rows=2&user=p5")
+            #expect(page.status == 200)
+            let places = page.text.matches(of: /<tr data-user="(\w+)".*?>(\d+)</).map { "\($0.2) \($0.1)" }
             #expect(places == ["1 ann", "2 bob", "7 p5"])
             let stream = try EventStream(port: node.laureld.port, "/b/set/live?limit=1")
             #expect(try stream.event(containing: "entries").contains(#""rank":1,"user":"ann""#))

@@ -31,9 +31,8 @@ extension RealProcess.DashboardTests {
             #expect(try visitor.ask("GET", race).text.contains(#"name="beyond-hides" checked"#))
             #expect(try visitor.ask("GET", "/service").text.contains("set the review rules for"))
             try client.submit("race", "suspect", 5000)
-            try eventually("the suspect waits for a decision") {
-                try visitor.ask("GET", "/p/default/review").text.contains("<bdi>suspect</bdi>") ? () : nil
-            }
+            try node.catchUp("feed")
+            #expect(try visitor.ask("GET", "/p/default/review").text.contains("<bdi>suspect</bdi>"))
 
             let done = race + "?done=change&" + form
             #expect(try visitor.ask("POST", race, "beyond=").headers["location"] == done)

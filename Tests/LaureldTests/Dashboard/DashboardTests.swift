@@ -64,10 +64,8 @@ extension RealProcess {
             let id = try #require(made["id"] as? String)
             let test = try node.run("webhooks", "test", id, "--project", "default", "--json").json()
             let event = try #require(test["event"] as? String)
-            try eventually("the test is refused") {
-                let tried = try node.run("webhooks", "delivery", event, id, "--project", "default").output
-                return tried.contains("501") ? () : nil
-            }
+            try node.catchUp("feed", "deliveries")
+            #expect(try node.run("webhooks", "delivery", event, id, "--project", "default").output.contains("501"))
             return (id, event)
         }
 
@@ -99,12 +97,9 @@ extension RealProcess {
             let rules = #"{"rules":[{"rule":"beyond","score":1000,"then":"note"}]}"#
             #expect(try client.send("PUT", "/v1/leaderboards/race/rules", body: Array(rules.utf8)).status == 200)
             try client.submit("race", "suspect", 5000)
-            try eventually("the suspect waits for a decision") {
-                try client.get("/v1/reviews?state=open").text.contains("suspect") ? () : nil
-            }
-            try eventually("the history has the scores") {
-                try client.get("/v1/events?user=suspect").text.contains("score.changed") ? () : nil
-            }
+            try node.catchUp("feed")
+            #expect(try client.get("/v1/reviews?state=open").text.contains("suspect"))
+            #expect(try client.get("/v1/events?user=suspect").text.contains("score.changed"))
         }
 
         /// Gives the plan prices, and the tenant a budget that is nearly used. Returns the month.
@@ -114,9 +109,9 @@ extension RealProcess {
             try prices.write(toFile: node.directory + "/prices.json", atomically: true, encoding: .utf8)
             #expect(try node.run("prices", "set", "unlimited", "prices.json").code == 0)
             #expect(try node.run("budgets", "set", "default", "amount=35").code == 0)
-            return try eventually("meters were read") {
-                try? node.run("statements", "show", "default", "current", "--json").json()["month"] as? String
-            }
+            try node.catchUp("meters")
+            let statement = try node.run("statements", "show", "default", "current", "--json").json()
+            return try #require(statement["month"] as? String)
         }
 
         /// Makes a test project with a tournament, rewards and clans. Returns the leaderboard's page.
@@ -134,9 +129,7 @@ extension RealProcess {
                 "keys", "create", "--project", "trial", "--name", "all", "--scopes", "read,write,admin", "--key-file",
                 key)
             let environment = ["LAUREL_HTTP": "127.0.0.1:\(node.laureld.port)", "LAUREL_KEY": "@" + key]
-            try eventually("the key is known") {
-                try node.run("boards", "apply", rules, environment: environment).code == 0 ? () : nil
-            }
+            #expect(try node.run("boards", "apply", rules, environment: environment).code == 0)
             #expect(try node.run("fill", "cup", environment: environment).code == 0)
             return "/p/trial/leaderboards/cup"
         }
@@ -390,11 +383,9 @@ extension RealProcess {
                 #expect(summary.accepted == 2)
                 let race = "/p/default/leaderboards/race"
                 #expect(try visitor.ask("POST", race, "do=publish").status == 303)
-                let shown = try eventually("the page is public") {
-                    let page = try client.get("/b/race")
-                    return page.status == 200 ? page.text : nil
-                }
-                for page in [shown, try visitor.ask("GET", race).text, try visitor.ask("GET", race + "/end").text] {
+                let shown = try client.get("/b/race")
+                #expect(shown.status == 200)
+                for page in try [shown, visitor.ask("GET", race), visitor.ask("GET", race + "/end")].map(\.text) {
                     #expect(page.contains(">61.2341</td>") && page.contains(">61.2344</td>"))
                 }
             }

@@ -26,14 +26,11 @@ extension RealProcess {
                     if random.chance(2) { try feed.read(client) }
                     try laureld.kill()
                 }
-                let laureld = try Laureld(data: data, settings: Laureld.busySettings)
+                let laureld = try Laureld(data: data, settings: Laureld.busySettings + Laureld.adminSettings)
                 let client = laureld.client()
                 let ranking = try client.ranking("race")
-                try eventually("all scores are told") {
-                    try feed.read(client)
-                    let total = feed.scores("race").values.reduce(0) { $0 + $1.count }
-                    return total >= Int(ranking.reduce(0) { $0 + $1.score }) ? () : nil
-                }
+                try laureld.catchUp("feed")
+                try feed.read(client)
                 // Each score adds a point, so a user's events must count 1, 2, 3, …
                 let expected = Dictionary(
                     uniqueKeysWithValues: ranking.map { entry in
@@ -59,9 +56,10 @@ extension RealProcess {
                     #expect(outcome.code == 0, "\(outcome.complaint)")
                     return outcome.output
                 }
-                try eventually("the score is told") { try output().contains("leader.changed") ? () : nil }
+                try node.catchUp("feed")
                 let lines = try output().split(separator: "\n")
-                #expect(lines.count == 3)
+                try #require(lines.count == 3)
+                #expect(lines.contains { $0.contains("leader.changed") })
                 #expect(lines[1].contains("Z  score.changed  race  ann  {\"accepted\":true"))
                 let json = try output("--json", "--type", "leader.changed")
                 #expect(json.hasPrefix(#"{"data":{"leaderboard":"race","score":3,"user":"ann"},"id":"evt_"#))
@@ -85,14 +83,13 @@ extension RealProcess {
                     try client.createLeaderboard(Client.points(board))
                     for user in ["ann", "bob", "ann"] { try client.submit(board, user, 1) }
                 }
-                func events(_ what: String, until isDone: ([EventFeed.Event]) -> Bool) throws -> [String] {
-                    try eventually(what) {
-                        var feed = EventFeed()
-                        try feed.read(client)
-                        return isDone(feed.events) ? feed.events.map(\.id).sorted() : nil
-                    }
+                func events() throws -> [EventFeed.Event] {
+                    var feed = EventFeed()
+                    try feed.read(client)
+                    return feed.events
                 }
-                _ = try events("all scores are told") { $0.count { $0.type == "score.changed" } == 9 }
+                try node.catchUp("feed")
+                #expect(try events().count { $0.type == "score.changed" } == 9)
                 let history = directory.path + "/laurel-data/history.sqlite"
                 func change(_ statements: String...) throws {
                     let script = """
@@ -107,16 +104,18 @@ extension RealProcess {
                 try change("CREATE TABLE before AS SELECT shard, record FROM history_places WHERE record > 0")
                 #expect(try node.run("backup", "backup").code == 0)
                 #expect(try client.send("DELETE", "/v1/users/bob").status == 200)
-                let told = try events("bob is forgotten") { $0.contains { $0.type == "user.erased" } }
+                try node.catchUp("feed")
+                let told = try events()
+                #expect(told.contains { $0.type == "user.erased" })
                 // As if the history's database had been away at first.
                 try change(
                     "DELETE FROM history_events_1 WHERE type != 'x'", "DELETE FROM history_tails_1",
                     "INSERT INTO history_gaps SELECT shard, 1, record, 'cut', 0, 0 FROM before")
-                #expect(try events("the others are missing") { _ in true }.count == 1)
+                #expect(try events().count == 1, "the others are missing")
                 for _ in 0..<2 {
                     let refill = try node.run("feed", "refill", "--from", "backup", "--set", "shards=4")
                     #expect(refill.code == 0, "\(refill)")
-                    #expect(try events("all are back") { _ in true } == told)
+                    #expect(try events().map(\.id).sorted() == told.map(\.id).sorted(), "all are back")
                 }
                 #expect(try node.laureld.stop() == .exited(0))
             }
@@ -133,6 +132,7 @@ extension RealProcess {
                 try client.submit("race", "ann", 3)
                 try client.submit("race", "ann", 2)
                 var feed = EventFeed()
+                // Polls, to show that the feed runs by itself.
                 try eventually("the lower score is told") {
                     try feed.read(client)
                     return feed.events.contains { $0.type == "score.kept" } ? () : nil

@@ -25,6 +25,7 @@ extension RealProcess {
         }
 
         private static let path = "/v1/leaderboards/race/replays"
+        private static let settings = Laureld.busySettings + Laureld.adminSettings
 
         private func begin(_ client: Client, _ patch: String) throws -> Replay {
             let answer = try client.post(Self.path, patch)
@@ -32,13 +33,12 @@ extension RealProcess {
             return try answer.decoded()
         }
 
-        /// Waits until it is in a state, with a comparison if there is one, and with so many scores.
-        private func wait(for state: String, of replay: Replay, scores: Int = 0, _ client: Client) throws -> Replay {
-            try eventually("the replay is \(state)") {
-                let current: Replay = try client.get("\(Self.path)/\(replay.id)").decoded()
-                #expect(current.state != "failed")
-                return current.state == state && current.scores >= scores ? current : nil
-            }
+        /// Lets the node catch up. The replay must then be in this state, with at least so many scores.
+        private func wait(for state: String, of replay: Replay, scores: Int = 0, _ laureld: Laureld) throws -> Replay {
+            try laureld.catchUp("feed", "replays")
+            let current: Replay = try laureld.client().get("\(Self.path)/\(replay.id)").decoded()
+            try #require(current.state == state && current.scores >= scores, "\(current)")
+            return current
         }
 
         @Test("While scores come in and the node is killed, the same rules give the same ranking")
@@ -46,7 +46,7 @@ extension RealProcess {
             try await TemporaryDirectory.with { directory in
                 let data = directory.path + "/data"
                 var random = SplitMix64(seed: 21)
-                var laureld = try Laureld(data: data, settings: Laureld.busySettings)
+                var laureld = try Laureld(data: data, settings: Self.settings)
                 try laureld.client().createLeaderboard(Client.points("race"))
                 var totals: [String: Int] = [:]
                 var count = 0
@@ -64,24 +64,21 @@ extension RealProcess {
                 for round in 0..<6 {
                     try submit(random.below(60))
                     if round == 2 || round == 4 {
-                        _ = try wait(for: round == 2 ? "ready" : "adopted", of: replay, laureld.client())
+                        _ = try wait(for: round == 2 ? "ready" : "adopted", of: replay, laureld)
                         let verb = round == 2 ? "adopt" : "undo"
                         #expect(try laureld.client().post("\(Self.path)/\(replay.id)/\(verb)", "").status == 200)
                     }
                     try submit(random.below(60))
                     try laureld.kill()
-                    laureld = try Laureld(data: data, settings: Laureld.busySettings)
+                    laureld = try Laureld(data: data, settings: Self.settings)
                 }
                 let client = laureld.client()
-                _ = try wait(for: "ready", of: replay, client)
+                let end = try wait(for: "ready", of: replay, laureld)
                 let ranking = try client.ranking("race")
                 #expect(
                     Dictionary(uniqueKeysWithValues: ranking.map { ($0.user, Int($0.score)) }) == totals,
                     "no score is lost, none counts twice")
-                let end = try eventually("the draft has all scores") {
-                    let current: Replay = try client.get("\(Self.path)/\(replay.id)").decoded()
-                    return current.comparison?.same == true ? current : nil
-                }
+                #expect(end.comparison?.same == true, "the draft has all scores")
                 #expect(end.comparison?.moved == 0 && end.comparison?.compared == ranking.count)
                 #expect(try laureld.stop() == .exited(0))
             }
@@ -90,7 +87,7 @@ extension RealProcess {
         @Test("While both change places, every answer is wholly of one or the other")
         func exchange() async throws {
             try await TemporaryDirectory.with { directory in
-                var laureld = try Laureld(data: directory.path + "/data", settings: Laureld.busySettings)
+                var laureld = try Laureld(data: directory.path + "/data", settings: Self.settings)
                 var client = laureld.client()
                 try client.createLeaderboard(Client.points("race"))
                 // By the sum 1, 2, … lead; by the best score the last ones do.
@@ -100,7 +97,7 @@ extension RealProcess {
                 let sums = try client.ranking("race").map(\.user)
                 let columns = #"{"columns":[{"name":"points","type":"integer","operator":"best"}]}"#
                 let replay = try begin(client, columns)
-                let ready = try wait(for: "ready", of: replay, scores: 400, client)
+                let ready = try wait(for: "ready", of: replay, scores: 400, laureld)
                 #expect(ready.comparison?.moves.count == ready.comparison?.moved && ready.comparison?.same == false)
                 let bests = (1...20).reversed().map { "user\($0)" }
                 let isOver = Atomic(false)
@@ -115,16 +112,16 @@ extension RealProcess {
                 for state in ["adopted", "ready", "adopted"] {
                     let verb = state == "adopted" ? "adopt" : "undo"
                     #expect(try client.post("\(Self.path)/\(replay.id)/\(verb)", "").status == 200)
-                    _ = try wait(for: state, of: replay, client)
+                    _ = try wait(for: state, of: replay, laureld)
                     #expect(try client.ranking("race").map(\.user) == (state == "adopted" ? bests : sums))
                 }
                 isOver.store(true, ordering: .relaxed)
                 #expect(try await seen.value.isSubset(of: [sums, bests]))
                 // Both rankings are only on disk then.
                 #expect(try laureld.stop() == .exited(0))
-                laureld = try Laureld(data: directory.path + "/data", settings: Laureld.busySettings)
+                laureld = try Laureld(data: directory.path + "/data", settings: Self.settings)
                 client = laureld.client()
-                #expect(try wait(for: "adopted", of: replay, client).comparison?.compared == 20)
+                #expect(try wait(for: "adopted", of: replay, laureld).comparison?.compared == 20)
                 #expect(try client.send("DELETE", "\(Self.path)/\(replay.id)").status == 204)
                 #expect(try client.get("\(Self.path)/\(replay.id)").status == 404)
                 #expect(try client.ranking("race").map(\.user) == bests)
@@ -148,6 +145,7 @@ extension RealProcess {
                     #expect(answer.status == 422 && answer.text.contains(reason), "\(answer.text)")
                 }
                 let replay = try begin(client, #"{"until":"2026-01-01T00:00:00Z"}"#)
+                // Polls, to show that replays run by themselves.
                 try eventually("the replay says why it can't be") {
                     try client.get("\(Self.path)/\(replay.id)").text.contains("history is none") ? () : nil
                 }

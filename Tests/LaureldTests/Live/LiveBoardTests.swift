@@ -99,7 +99,7 @@ extension RealProcess {
             let port = node.laureld.port
             let secret = try #require(key["key"] as? String)
             let owned = try EventStream(port: port, "/v1/leaderboards/race/live", key: secret)
-            let open = try eventually("the page is there") { try? EventStream(port: port, "/b/race/live") }
+            let open = try EventStream(port: port, "/b/race/live")
             for stream in [owned, open] { _ = try stream.event(containing: "ann") }
             #expect(try node.run("keys", "revoke", try #require(key["id"] as? String)).code == 0)
             #expect(try node.run("settings", "set", "default", "public_boards=[]").code == 0)

@@ -94,18 +94,22 @@ extension RealProcess {
                 let (id, secret) = try makeEndpoint(node, port)
                 let first = try Receiver(in: directory.path, port: port, secrets: [secret])
                 try lead(client, 1...5000)
-                try eventually("half of them came", isCostly: true) { try first.taken().count == 5000 ? () : nil }
+                try node.catchUp("feed", "deliveries")
+                #expect(try first.taken().count == 5000)
                 let newer = directory.path + "/newer"
                 let rotated = try node.run(
                     "webhooks", "rotate", id, "--project", "default", "--secret-file", newer)
                 #expect(rotated.code == 0 && rotated.field("old secret until") != "-", "\(rotated)")
                 // The old secret is still good, for whoever hasn't heard of the new one.
                 try lead(client, 5001...7500)
-                try eventually("three quarters came", isCostly: true) { try first.taken().count == 7500 ? () : nil }
+                try node.catchUp("feed", "deliveries")
+                #expect(try first.taken().count == 7500)
                 #expect(!first.process.output.text.contains("wrong"), "\(first.process.output.text)")
                 try first.kill()
                 let second = try Receiver(in: directory.path, port: port, secrets: [secret, newer])
                 try lead(client, 7501...10_000)
+                try node.catchUp("feed", "deliveries")
+                // A request on a connection to the first receiver fails, and is repeated later.
                 let taken = try eventually("all came", isCostly: true) {
                     let taken = try second.taken()
                     return taken.count >= 10_000 ? taken : nil
@@ -155,13 +159,13 @@ extension RealProcess {
                     } else {
                         try laureld.kill()
                         laureld = try Laureld(
-                            data: laureld.dataDirectory, settings: Laureld.busySettings + Self.settings)
+                            data: laureld.dataDirectory,
+                            settings: Laureld.busySettings + Laureld.adminSettings + Self.settings)
                     }
                 }
-                let expected = try eventually("all leaders are told") {
-                    let found = try leaders(laureld.client())
-                    return found.count >= last ? found : nil
-                }
+                try laureld.catchUp("feed")
+                let expected = try leaders(laureld.client())
+                #expect(expected.count >= last)
                 var byteCount = 0
                 let arrival: Void? = try? eventually("all events came") { () -> Void? in
                     // Reading the list is slow, so it waits until the list stops growing.
@@ -187,6 +191,7 @@ extension RealProcess {
                 let rules = #"{"rules":[{"rule":"beyond","score":1000,"then":"note"}]}"#
                 #expect(try client.send("PUT", "/v1/leaderboards/race/rules", body: Array(rules.utf8)).status == 200)
                 try client.submit("race", "suspect", 5000)
+                // Polls, to show that webhooks are sent by themselves.
                 let id = try eventually("it is told") { try receiver.taken().keys.first }
                 #expect(id.hasSuffix("_beyond"))
                 #expect(try node.laureld.stop() == .exited(0))
@@ -220,19 +225,26 @@ extension RealProcess {
                     // A receiver that doesn't answer keeps the end from getting further.
                     if step != .taken, step != .noted { receiver.process.signal(SIGSTOP) }
                     #expect(try client.post("/v1/leaderboards/\(step)/seasons/end?window=weekly", "").status == 200)
-                    try eventually("the end is \(step)") { () -> Void? in
-                        switch step {
-                        case .ended: return ()
-                        case .told: return try ends().count > before ? () : nil
-                        case .queued: return try deliveries("waiting") == 1 ? () : nil
-                        case .taken: return try receiver.taken().count > before ? () : nil
-                        case .noted: return try deliveries("delivered") > before ? () : nil
+                    switch step {
+                    case .ended: break
+                    case .told:
+                        try node.catchUp("due_work", "feed")
+                        #expect(try ends().count > before)
+                    case .queued:
+                        try eventually("the end is queued", isCostly: true) {
+                            try deliveries("waiting") == 1 ? () : nil
                         }
+                    case .taken:
+                        try eventually("the end is taken") { try receiver.taken().count > before ? () : nil }
+                    case .noted:
+                        try node.catchUp("due_work", "feed", "deliveries")
+                        #expect(try deliveries("delivered") > before)
                     }
                     try node.laureld.kill()
                     receiver.process.signal(SIGCONT)
                     node = try AdminNode(directory, settings: Self.settings)
-                    try eventually("it is delivered") { try deliveries("delivered") > before ? () : nil }
+                    try node.catchUp("due_work", "feed", "deliveries")
+                    #expect(try deliveries("delivered") > before)
                 }
                 let taken = try receiver.taken()
                 #expect(try taken.keys.sorted() == ends().sorted() && taken.count == Step.allCases.count)

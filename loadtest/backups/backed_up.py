@@ -15,7 +15,6 @@ from buckets import S3Server
 from client import Client
 from laureld import PROGRAMS, Document
 from servers import Standalone
-from waiting import eventually
 
 SUM = [{"name": "xp", "type": "integer", "operator": "sum"}]
 
@@ -33,7 +32,7 @@ class BackedUp(Standalone):
         super().open()
         self.key = self.administer("POST /projects/default/keys", {"name": "game", "scopes": ["read", "write", "admin"]})["key"]
         with self.connect() as client:
-            eventually(lambda: "code" not in client.ask("GET /v1/leaderboards"))
+            assert "code" not in client.ask("GET /v1/leaderboards")
 
     def connect(self) -> contextlib.closing[Client]:
         return contextlib.closing(Client(self.ports[0], self.key))

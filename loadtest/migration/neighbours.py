@@ -14,7 +14,6 @@ from pathlib import Path
 from connections import ErrorReply, RedisClient
 from ports import free_port
 from servers import Standalone
-from waiting import eventually
 
 
 def script(count: int, member: str) -> list[list[str]]:
@@ -37,7 +36,8 @@ def connect(node: Standalone, port: int, project: str) -> RedisClient:
     node.administer("POST /tenants/default/projects", {"id": project, "name": project})
     key = node.administer(f"POST /projects/{project}/keys", {"name": "bench", "scopes": ["read", "write", "admin"]})["key"]
     client = RedisClient(port, "")
-    eventually(lambda: client.ask("AUTH", key) == "OK")
+    reply = client.ask("AUTH", key)
+    assert reply == "OK", reply
     return client
 
 

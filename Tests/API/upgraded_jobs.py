@@ -13,11 +13,10 @@ EARLIER = os.environ.pop("LAUREL_EARLIER_LAURELD")
 class Mixed(Sending):
     """Each node runs the earlier program until it is restarted."""
 
+    can_catch_up = False
+
     def program(self, name: str) -> list[str | Path]:
-        if (self.folder / f"{name}.log").exists():
-            return super().program(name)
-        # It follows a jump of the clock at once, and has no such setting.
-        return ["env", "--unset=LAUREL_CLOCK_CONFIRM_SECONDS", EARLIER]
+        return super().program(name) if (self.folder / f"{name}.log").exists() else [EARLIER]
 
 
 class Upgrade(JobsTest):

@@ -11,7 +11,7 @@ from typing import Any
 from urllib.parse import urlencode
 
 from laureld import SMALL_SEGMENTS, Document, Laureld, on_free_ports
-from waiting import PATIENCE, eventually
+from waiting import PATIENCE
 
 JSON = "application/json"
 DAY: Document = {"window": "day", "season": "2031-03-03"}
@@ -48,7 +48,7 @@ class Restartable:
 
     def make_key(self, project: str, *scopes: str) -> str:
         key = str(self.administer("POST", f"/projects/{project}/keys", {"name": "test", "scopes": scopes})["key"])
-        eventually(lambda: self.ask("GET", "/v1/leaderboards", key=key).get("code") != "invalid_api_key")
+        assert self.ask("GET", "/v1/leaderboards", key=key).get("code") != "invalid_api_key"
         return key
 
     def ask(self, method: str, path: str, body: object = None, *, key: str | None = None, once: str | None = None) -> Document:

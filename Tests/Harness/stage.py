@@ -11,7 +11,6 @@ from http_messages import send_json
 from laureld import SMALL_SEGMENTS, Document, Laureld, on_free_ports
 from player_tokens import SIGNING_KEYS, token
 from proxy import Proxy
-from waiting import eventually
 
 SUM = {"columns": [{"type": "integer", "operator": "sum"}]}
 
@@ -27,7 +26,7 @@ class Stage(unittest.TestCase):
         self.project, self.key = "default", node.secret("admin.key")
         self.environment = {**os.environ, "LAUREL_KEY": self.key, "LAUREL_TOKEN": token("ann")}
         self.configure(player_tokens=SIGNING_KEYS)
-        eventually(lambda: "leaderboards" in self.ask("GET", "/v1/leaderboards", None, {"Authorization": f"Bearer {token('ann')}"}))
+        self.assertIn("leaderboards", self.ask("GET", "/v1/leaderboards", None, {"Authorization": f"Bearer {token('ann')}"}))
         self.renew_proxy()
 
     def renew_proxy(self) -> None:
@@ -42,7 +41,7 @@ class Stage(unittest.TestCase):
 
     def make_key(self, *scopes: str, **more: object) -> str:
         key = str(self.administer("POST", f"/projects/{self.project}/keys", {"name": "test", "scopes": scopes, **more})["key"])
-        eventually(lambda: self.ask("GET", "/v1/leaderboards", None, {"Authorization": f"Bearer {key}"}).get("status") != 401)
+        self.assertNotEqual(self.ask("GET", "/v1/leaderboards", None, {"Authorization": f"Bearer {key}"}).get("status"), 401)
         return key
 
     def enter_test_project(self) -> None:

@@ -13,8 +13,8 @@ ODD_TEXTS = ["", " ", "a/b+c%2F?#&=", "é名😀", "\x00", "\x1ae9", "..", "<scr
 ODD_NUMBERS = [0, -1, 0.5, -0.0, 2**31, 2**32, 2**53 + 1, 2**63 - 1, -(2**63), 2**63, 2**64, 1.7976931348623157e308, -1e308, 5e-324]
 ODD_TIMES = ["0001-01-01T00:00:00Z", "1969-12-31T23:59:59Z", "1970-01-01T00:00:00Z", "2099-12-31T23:59:59Z", "9999-12-31T23:59:59-23:59"]
 WRONG: list[Any] = [None, True, [], {}, [[]], [None], {"a": None}, "2026-02-30T25:00:00Z", *ODD_TEXTS, *ODD_NUMBERS]
-# A debug build takes minutes for the true maximum.
-MAXIMA = {"players": 300}
+# A debug build takes minutes for the true maximum of players, and the longest wait would outlast the client.
+MAXIMA = {"players": 300, "wait": 60}
 
 
 class Values:

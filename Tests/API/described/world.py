@@ -11,7 +11,7 @@ from http_messages import Answer, Request
 from laureld import Document
 from player_tokens import SECRET, token
 from stage import Stage
-from waiting import PATIENCE, eventually
+from waiting import PATIENCE
 
 USERS = ["ann", "bob", "é名/😀", "nobody"]
 WEEKLY = {"name": "weekly", "every": "week"}
@@ -91,13 +91,10 @@ class World:
             request.target = request.target.replace("/ann/", f"/{LOST_GUEST}/")
 
     def review(self) -> str:
-        def find() -> Any:
-            self.stage.submit("watched", "cheat", self.stage.scores("watched").get("cheat", 900) + 1)
-            return self.stage.ask("GET", "/v1/reviews")["reviews"]
-
         self.stage.create("watched")
         self.change("PUT", "/v1/leaderboards/watched/rules", {"rules": [{"rule": "beyond", "score": 100}]})
-        return str(eventually(find)[0]["id"])
+        self.stage.submit("watched", "cheat", 901)
+        return str(self.stage.ask("GET", "/v1/reviews")["reviews"][0]["id"])
 
     def renew(self) -> None:
         """Undoes what random requests have destroyed."""
@@ -136,7 +133,8 @@ class World:
         score = {"leaderboard": "race", "user": "bob", "score": 1}
         self.change("POST", "/v1/scores/update", score, {"Idempotency-Key": self.words["key"][0]})
         self.words["replay"] = [self.change("POST", "/v1/leaderboards/race/replays", {"tie": "last"})["id"]]
-        self.words["score_id"] = [eventually(lambda: self.stage.ask("GET", "/v1/leaderboards/cup/scores/bob")["scores"])[0]["id"]]
+        self.stage.laureld.catch_up("feed")
+        self.words["score_id"] = [self.stage.ask("GET", "/v1/leaderboards/cup/scores/bob")["scores"][0]["id"]]
 
     def renew_board(self, name: str) -> None:
         self.stage.ask("POST", f"/v1/leaderboards/{name}/purge")  # Leaves room for clears.

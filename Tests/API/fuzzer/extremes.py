@@ -25,8 +25,9 @@ BODY_BYTES_MAX = 1 << 20
 USUAL: dict[str, list[int]] = {
     "seconds": [60, DAY, DAY, 7 * DAY, 40 * DAY], "age_ms": [0, 1000 * DAY, 9000 * DAY, 400_000 * DAY], "players": [3, 40, 300],
     "requests": [100_000], "burst": [100_000], "token_seconds": [3600], "score": [1, 2, 5, 40, 1000]}
-# Fields that would make the node connect to a host on the internet.
-FORBIDDEN = {"preset", "domain", "steam"}
+# Fields that would make the node connect to a host on the internet. And `wait`, which stops all games for a second or more,
+# during which background work would count as the request's.
+FORBIDDEN = {"preset", "domain", "steam", "wait"}
 # These make most requests fail or do nothing, so they are set less often.
 RARE = {"if", "operator", "builds", "build", "min", "max", "dry_run", "If-Match", "If-None-Match", "Laurel-Signature", "Laurel-Export",
         "cursor", "at_least", "allowed_addresses", "denied_addresses", "submit_secret", "authoritative_leaderboards", "deleted_at",

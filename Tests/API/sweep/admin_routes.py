@@ -11,7 +11,6 @@ from described.description import Operation, operations
 from http_messages import Request
 from laureld import REPOSITORY, Document
 from player_tokens import token
-from waiting import eventually
 
 from sweep.arguments import Arguments
 from sweep.boards import PLAYER, Board, make_boards
@@ -75,9 +74,10 @@ class AdminRoutes:
                         "a player's token": token(PLAYER, project=project.id)}
 
     def run(self) -> list[str]:
-        eventually(lambda: self.project.administer("GET", "/events")["items"])
-        # A tenant has a statement once its meters have been read, which happens every 15 seconds.
-        eventually(lambda: self.node.administer("GET", f"/tenants/{self.project.tenant}/statements")["items"])
+        # A tenant has a statement once its meters have been read.
+        self.node.catch_up("feed", "meters")
+        assert self.project.administer("GET", "/events")["items"], "the project has no events"
+        assert self.node.administer("GET", f"/tenants/{self.project.tenant}/statements")["items"], "the tenant has no statement"
         for operation in OPERATIONS.values():
             names_board = "'leaderboard'" in str((operation.parameters, operation.bodies))
             for board in [] if operation.name in FINAL else self.boards if names_board else self.boards[:1]:

@@ -48,14 +48,14 @@ class Board:
             replays = self.project.ask("GET", f"{self.path}/replays").json().get("replays") or [{}]
             return replays[0].get("state") not in ("filling", "adopting", "undoing") and replays
 
-        return eventually(find)[0]
+        return self.project.node.result_of(find, "feed", "replays")[0]
 
     def score_id(self) -> str:
         """The ID of one of the player's scores. Only the contest waits for the history."""
         def find() -> Any:
             return self.project.ask("GET", f"{self.path}/scores/{PLAYER}").json().get("scores")
 
-        scores = eventually(find) if self.id == "contest" else find()
+        scores = self.project.node.result_of(find, "feed") if self.id == "contest" else find()
         return str(scores[-1]["id"]) if scores else "evt_0_1_0_c0_00000001"
 
     def build(self) -> None:
@@ -72,7 +72,8 @@ class Board:
                 self.create(CONTEST | {"hold_claims": "confirmation"})
                 self.play()
                 self.end_season()
-                eventually(lambda: self.project.require("GET", f"{self.path}/result?window=weekly")["held_seasons"])
+                result = f"{self.path}/result?window=weekly"
+                self.project.node.result_of(lambda: self.project.require("GET", result)["held_seasons"], "due_work")
                 self.play()
                 for user in SCORES:
                     self.project.require("PUT", f"{self.path}/hidden/{user}")
@@ -119,6 +120,7 @@ class Board:
     def end_season(self) -> None:
         season = self.project.require("GET", f"{self.path}/tournament")["season"]
         self.project.require("POST", f"{self.path}/seasons/end?window=weekly&season={season}")
+        # It ends in the next millisecond.
         eventually(lambda: self.project.require("GET", f"{self.path}/tournament")["season"] != season)
 
     def play(self, scores: dict[str, int] = SCORES) -> None:

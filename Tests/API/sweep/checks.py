@@ -95,6 +95,7 @@ class Checks:
         """All tenants share the feed, which stops at a record that it can't read."""
         self.operation, self.place, name = "waiting for events", self.neighbour.id, unique_name()
         self.neighbour.require("POST", "/v1/leaderboards", {"id": name})
+        # Polls, to show that the feed goes on by itself.
         eventually(lambda: self.neighbour.require("GET", f"/v1/events?leaderboard={name}")["events"])
         self.neighbour.require("DELETE", f"/v1/leaderboards/{name}")
 

@@ -2,10 +2,12 @@
 
 import contextlib
 import threading
+from collections.abc import Callable
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any
 
 from connections import HTTPClient, RedisClient
+from laureld import catching_up
 from stage import Stage
 
 PLAN = "priced"
@@ -37,6 +39,17 @@ class Listeners:
 
     def administer(self, method: str, path: str, body: object = None) -> Any:
         return self.admin.require(self.operator, method, f"/admin/v1{path}", body)
+
+    def catch_up(self, *only: str) -> None:
+        self.administer("POST", "/catch-up", catching_up(only))
+
+    def result_of(self, find: Callable[[], Any], *work: str) -> Any:
+        """What `find` returns, which must be true at the latest when this work has caught up."""
+        if not (found := find()):
+            self.catch_up(*work)
+            found = find()
+        assert found, f"nothing was found after catching up with {work}"
+        return found
 
     def redis(self, credential: str) -> contextlib.closing[RedisClient]:
         return contextlib.closing(RedisClient(self.stage.redis, credential))

@@ -9,7 +9,6 @@ from connections import Response
 from guests import SIGN_IN
 from html_forms import Form, link
 from player_tokens import SECRET
-from waiting import eventually
 
 from sweep.listeners import PLAN, Listeners
 
@@ -78,13 +77,10 @@ class Project:
         return str(self.administer("POST", f"/endpoints/{endpoint}/test", {"leaderboard": "contest"})["event"])
 
     def make_review(self) -> str:
-        def find() -> Any:
-            self.require("POST", "/v1/scores/update", {"leaderboard": "watched", "user": "cheat", "score": next(SERIALS)})
-            return self.require("GET", "/v1/reviews?state=open")["reviews"]
-
         self.require("POST", "/v1/leaderboards", {"id": "watched"})
         self.require("PUT", "/v1/leaderboards/watched/rules", {"rules": [{"rule": "beyond", "score": 100}]})
-        return str(eventually(find)[0]["id"])
+        self.require("POST", "/v1/scores/update", {"leaderboard": "watched", "user": "cheat", "score": next(SERIALS)})
+        return str(self.require("GET", "/v1/reviews?state=open")["reviews"][0]["id"])
 
     def make_guest(self) -> str:
         return str(self.node.public.require(self.make_key("publishable")["key"], "POST", "/v1/sessions", {})["user"])

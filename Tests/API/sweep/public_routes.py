@@ -7,7 +7,6 @@ from described.description import OPERATIONS, Operation
 from guests import LOST_GUEST, id_token
 from http_messages import Request
 from laureld import Document
-from waiting import eventually
 
 from sweep.arguments import BODY, Arguments
 from sweep.boards import PLAYER, Board, make_boards
@@ -222,7 +221,8 @@ class PublicRoutes:
             case "claimReward" | "upgradeClaim" | "confirmResult":
                 extra = {"window": "weekly", "season": self.season(board, "previous")}
                 if board.id == "contest":
-                    eventually(lambda: self.project.require("GET", f"{board.path}/rewards?window=weekly")["final"])
+                    rewards = f"{board.path}/rewards?window=weekly"
+                    self.project.node.result_of(lambda: self.project.require("GET", rewards)["final"], "due_work")
                 if operation.name == "upgradeClaim":
                     known["user"] = "bob"
                     self.project.ask("POST", f"{board.path}/rewards/bob/claim?window=weekly&season={extra['season']}")

@@ -62,6 +62,7 @@ class Batch:
         for history in histories:
             history.is_thorough = self.is_thorough
             history.create_project()
+        server.catch_up("access")
         rounds = list(pairwise([None, *(name for name in INTERRUPTIONS if name not in self.without), None]))
         for number, (previous, following) in enumerate(rounds):
             for history in histories:

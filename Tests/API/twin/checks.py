@@ -98,6 +98,7 @@ class Checks(Attachments):
     def check_events(self) -> None:
         """Waits for the history, which lags."""
         self.board.journal.events = [event for event in self.board.journal.events if event.type not in self.without]
+        self.catch_up("due_work", "feed")
         self.wait_until(lambda: self.board.journal.difference(self.pages("GET /v1/events", "events", leaderboard=self.name)))
 
     def check_settled(self) -> None:
@@ -109,7 +110,7 @@ class Checks(Attachments):
 
     def wait_for(self, request: str, expected: Document, query: Document) -> None:
         target = self.target(request, **query)
-        self.wait_until(lambda: (problem := difference(self.client.ask(target), expected)) and f"{target} {problem}")
+        self.wait_until(lambda: (problem := difference(self.client.ask(target), expected)) and f"{target} {problem}", "due_work")
 
     def check_audit(self, erased: str | None) -> None:
         entries = self.server.administer(f"GET /audit?tenant={self.project}&limit=1000")["items"]

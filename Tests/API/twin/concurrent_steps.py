@@ -81,7 +81,7 @@ class ConcurrentSteps(GuestSteps, ContestSteps):
         if not self.accounts.accepts(device := self.some_device()) or device.user not in self.users:
             return
         # Another node hears a little later of an ended block or a renewed link.
-        self.wait_until(lambda: self.second_client.ask("GET /v1/leaderboards", key=device.token).get("code"))
+        self.wait_until(lambda: self.second_client.ask("GET /v1/leaderboards", key=device.token).get("code"), "access")
         self.user = device.user
         by_player, request = self.chance.random() < 0.5 and self.may_scan(self.user), self.prepare_erasure()
         scores = [score for _ in range(8) if "operator" not in (score := self.score(self.name, self.user))]

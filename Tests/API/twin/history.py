@@ -50,7 +50,9 @@ class History(SocialSteps, ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps
         self.sent, self.erased_runs, self.newcomers, self.scans = [], set(), [], []
         self.begin_profiles()
         self.attachment_sizes = {}
-        self.wait_until(lambda: self.ask("GET /v1/leaderboards").get("code") or self.second_client.ask("GET /v1/leaderboards").get("code"))
+        for client in (self.client, self.second_client):
+            if code := client.ask("GET /v1/leaderboards").get("code"):
+                raise MismatchError(f"the new key gets {code}")
         for name in ("duel", "race"):
             self.create_board(name)
         if "guests" in self.features:

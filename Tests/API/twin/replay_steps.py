@@ -63,7 +63,10 @@ class ReplaySteps(ScoreSteps):
             found.update(self.check(request, lambda: {"problem": None}))
             return None if found["state"] == ("adopted" if replay.is_adopted else "ready") else f"the replay stays {found['state']}"
 
-        self.wait_until(problem)
+        if problem():
+            self.catch_up("feed", "replays")
+            if remaining := problem():
+                raise MismatchError(f"{self.target(request)} {remaining}")
         return found
 
     def exchange(self, replay: Replay, model: Callable[[], None], *, has_traffic: bool = False) -> None:

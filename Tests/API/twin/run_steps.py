@@ -233,7 +233,7 @@ class RunSteps(GuestSteps):
             found = self.run_difference(self.pages("GET /runs", "runs", 5 if user else 100, state=state, user=user, key=key), runs)
             return found and self.target("GET /runs", state=state, user=user) + found
 
-        self.wait_until(problem)
+        self.wait_until(problem, "due_work")
 
     def read_runs(self) -> None:
         player = self.chance.choice([None, self.credential(self.user)])
@@ -260,7 +260,8 @@ class RunSteps(GuestSteps):
             pass_time(board, self.now)
             if closed := {season for season in board.seasons() if season.is_sealed} - self.confirmed_closings:
                 self.wait_until(lambda: next((f"{season.query} is still open" for each in self.pages("GET /seasons", "seasons")
-                                              for season in closed if not difference(each, season.query | {"final": False})), None))
+                                              for season in closed if not difference(each, season.query | {"final": False})), None),
+                                "due_work")
                 self.confirmed_closings.update(closed)
                 board.is_announcing = True
             if "unverified" in self.features:
@@ -276,7 +277,7 @@ class RunSteps(GuestSteps):
                 payout.season.unannounced.remove(payout.query)
                 payout.announce_winners()
                 self.seen["level waited for a run"] += 1
-                self.wait_until(partial(self.missing_event, payout))
+                self.wait_until(partial(self.missing_event, payout), "due_work", "feed")
 
     def missing_event(self, payout: Payout) -> str | None:
         if self.history == "none" or not payout.player_count():

@@ -4,6 +4,7 @@ import base64
 import contextlib
 import json
 import re
+import threading
 import time
 from collections import Counter
 from collections.abc import Callable, Iterator
@@ -40,6 +41,8 @@ from twin.seasons import MOMENT, OFFLINE_AGE, Season
 USERS = ["ann", "bob", "cid", "dan", "eva", "fay", "gus", "hal"]
 NAMES = re.compile(rf"\b({'|'.join(USERS)}|_guest:\w+|_club:\w)\b")
 NOISE = re.compile(r"(?<=_guest:\w{4})[-\w]{32}|(?<=id_token:)[-.\w]+|(?<=lrl_device_)[-\w]+|(?<=attachment:)[+/=\w]+")
+# The admin API takes 100 connections, and a batch can have more seeds.
+WAITING_SEEDS = threading.Semaphore(64)
 
 
 class MismatchError(AssertionError):
@@ -175,7 +178,17 @@ class Session:
         self.compare(target, response := self.ask(target, body, key=key, once=once), expected, body)
         return response
 
-    def wait_until(self, problem: Callable[[], str | None]) -> None:
+    def catch_up(self, *work: str) -> None:
+        """Waits for the other seeds' work of these kinds too. Interruptions come between rounds, when no seed waits."""
+        with WAITING_SEEDS:
+            self.server.catch_up(*work)
+
+    def wait_until(self, problem: Callable[[], str | None], *work: str) -> None:
+        """Catches up with `work` if there is a problem. Then polls, for caches and for the checks of runs, which rest between steps."""
+        if work:
+            if not problem():
+                return
+            self.catch_up(*work)
         found: str | None = None
 
         def is_solved() -> bool:

@@ -16,7 +16,7 @@ from laureld import Document
 from ports import free_port, free_ports
 from processes import Child
 from servers import Standalone
-from waiting import PATIENCE, eventually
+from waiting import PATIENCE
 
 ADOPTED = ["lb:{a}1", "lb:{a}2", "lb:b", "lb:c"]
 KEYS = [*ADOPTED, "{a}tmp", "queue"]
@@ -240,15 +240,12 @@ class SetHistory:
         self.test.assertEqual(sorted(self.review_ids()), sorted(self.reviews))
         for key in KEYS:
             self.compare(key)
+        self.servers.catch_up("due_work", "feed")
         self.compare_events("score.changed", self.events, "user", "score", "rank")
         self.compare_events("leader.changed", self.leads, "user", "score")
 
     def compare_events(self, kind: str, expected: Document, *fields: str) -> None:
-        def find() -> list[Document]:
-            return [event["data"] for event in self.ask(f"GET /v1/events?type={kind}&limit=1000")["events"]]
-
-        eventually(lambda: len(find()) >= sum(map(len, expected.values())))
-        found = find()
+        found = [event["data"] for event in self.ask(f"GET /v1/events?type={kind}&limit=1000")["events"]]
         for key in KEYS:
             self.test.assertEqual([tuple(map(each.get, fields)) for each in found if each["leaderboard"] == key], expected[key], key)
 

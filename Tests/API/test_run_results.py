@@ -51,8 +51,9 @@ class RunResults(BoardTest):
 
     def announced(self, kind: str) -> list[dict[str, str]]:
         """The rewards by player in each event."""
-        # The job that releases withheld results rests between its passes, and catching up doesn't wait for that.
-        events = eventually(lambda: self.node.ask("GET", f"/v1/events?leaderboard={self.board}&type={kind}.settled")["events"])
+        self.node.catch_up("due_work", "feed")
+        events = self.node.ask("GET", f"/v1/events?leaderboard={self.board}&type={kind}.settled")["events"]
+        self.assertTrue(events)
         return [{place["user"]: place["reward"] for place in event["data"]["first"] if place.get("reward")} for event in events]
 
     def test_a_season_waits_for_its_only_score_through_restarts(self) -> None:
@@ -64,7 +65,8 @@ class RunResults(BoardTest):
             self.assertEqual(self.claim("ann"), "season_not_final")
         self.decide(run, "accept")
         # A search that had to load the level rests before its next pass.
-        eventually(lambda: self.do("GET /result", **DAY, dimension="track:alps")["state"] == "settled")
+        self.node.catch_up("due_work")
+        self.assertEqual(self.do("GET /result", **DAY, dimension="track:alps")["state"], "settled")
         self.assertEqual(self.claim("ann"), "gold")
         self.assertEqual(self.do("POST /rewards/ann/claim", dimension="track:alps", **DAY)["reward"], "yeti")
         self.node.catch_up("feed")
@@ -130,13 +132,15 @@ class RunResults(BoardTest):
         run = self.finish("eve", 5)
         self.play(bob=1)
         self.next_day()
-        # A search through so many entries rests between its passes, and catching up doesn't wait for that.
-        eventually(lambda: self.claim("p1") == "tin")
+        # A search through so many entries rests between its passes.
+        self.node.catch_up("due_work")
+        self.assertEqual(self.claim("p1"), "tin")
         self.assertEqual(self.claim("p40000"), "tin")
         for user in ("p2", "p3"):
             self.do(f"PUT /hidden/{user}")
         self.assertEqual([self.claim("bob"), self.claim("p39999")], ["claims_held", "tin"])
-        eventually(lambda: self.state(run) == "pending")
+        self.node.catch_up("due_work")
+        self.assertEqual(self.state(run), "pending")
         self.decide(run, "accept")
         self.assertEqual(self.claim("bob"), "tin")
 

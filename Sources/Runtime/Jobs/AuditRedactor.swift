@@ -39,17 +39,18 @@ package struct AuditRedactor: Sendable {
         for (project, last) in try await history.lastEventPlaces()
         where share.includes(project) && (progress.places[project] != last || progress.repeats[project] != nil) {
             await bulkhead.run(for: "project \(project)") {
-                if let pending = progress.repeats[project] {
-                    // Further erasures wait too, which bounds how often the audit log is read.
-                    guard pending.due <= now else { return }
+                if let pending = progress.repeats[project], pending.due <= now {
                     try await redact(pending.erasures, in: project)
                     progress.repeats[project] = nil
                 }
+                // Further erasures wait for the repetition, which bounds how often the audit log is read.
+                guard progress.repeats[project] == nil || JobRound.current?.isHurried == true else { return }
                 guard progress.places[project] != last else { return }
                 let erasures = try await history.erasures(in: project, after: progress.places[project] ?? .start)
                 if !erasures.isEmpty {
                     try await redact(erasures, in: project)
-                    progress.repeats[project] = (erasures, now.advanced(by: Self.repeatDelay))
+                    let all = erasures.merging(progress.repeats[project]?.erasures ?? [:], uniquingKeysWith: max)
+                    progress.repeats[project] = (all, now.advanced(by: Self.repeatDelay))
                 }
                 progress.places[project] = last
             }

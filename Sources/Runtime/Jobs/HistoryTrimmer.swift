@@ -62,7 +62,10 @@ package struct HistoryTrimmer: Sendable {
                 check.quota = quota
                 await bulkhead.run(for: "project \(id)") { try await run(&check, of: id, quota, upTo: mark, at: now) }
             }
-            if check.mark != mark { progress.isPending = true }
+            if check.mark != mark {
+                progress.isPending = true
+                JobRound.leave("project \(id)", "its history must be measured again")
+            }
             progress.checks[id] = check
         }
     }

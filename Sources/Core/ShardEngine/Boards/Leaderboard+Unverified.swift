@@ -310,6 +310,12 @@ extension Leaderboard {
         return min(check.search.due, check.sweep.due, check.release.due).orNil
     }
 
+    /// Whether a run may become pending or a result be released, even if that waits for the end of a rest.
+    var awaitsRunCheck: Bool {
+        guard nextRunCheck != nil, let check = members.runCheck else { return false }
+        return min(check.search.due, check.release.due) != .never
+    }
+
     /// Checkpoints store only `nextDue`, since loading a leaderboard for a check would make another one due.
     var nextDueInMemory: Timestamp? { min(nextDue ?? .never, nextRunCheck ?? .never).orNil }
 }

@@ -39,12 +39,16 @@ extension Shard {
     /// Whether the last call of `doDueWork` has left something.
     package var isDueWorkLeft: Bool { !usage.residents.dueQueue.isEmpty }
 
-    /// The projects for which `doDueWork` has something to do. Visits every leaderboard, unless nothing is due.
+    /// The projects for which `doDueWork` has something to do, now or after a rest of up to a minute. Visits every
+    /// leaderboard, unless nothing is due by then.
     package func projectsWithDueWork(at now: Timestamp) -> Set<String> {
-        guard hasDueWork(at: now) else { return [] }
+        let soon = now.advanced(by: .seconds(60))
+        guard hasDueWork(at: soon) else { return [] }
         var projects: Set<String> = []
-        for residency in leaderboards.values where nextDue(of: residency) ?? .never <= now {
-            projects.insert(residency.key.project)
+        for residency in leaderboards.values {
+            guard let due = nextDue(of: residency), due <= soon else { continue }
+            let isResting = if case .resident(let leaderboard) = residency { leaderboard.awaitsRunCheck } else { false }
+            if due <= now || isResting { projects.insert(residency.key.project) }
         }
         return projects
     }

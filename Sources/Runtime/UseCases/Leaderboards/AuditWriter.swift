@@ -131,8 +131,8 @@ package final class AuditWriter: Service {
         return FairShare<TenantID>.admits(held: held, free: free, factor: 4)
     }
 
-    /// Whether the last write has failed, or is taking too long.
-    package var isDelayed: Bool { state.withLock { $0.isFailing || $0.isSlow } }
+    /// Whether the last write has failed or is taking too long, or an earlier one has left entries in the spool.
+    package var isDelayed: Bool { state.withLock { $0.isFailing || $0.isSlow || $0.spooled != nil } }
 
     /// Waits until what is queued now is stored, for 2 s at most. While writes fail or hang, spools it instead.
     package func flush() async {

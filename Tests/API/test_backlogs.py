@@ -49,6 +49,10 @@ class BacklogTest(ReplayTest):
             pages.append(self.node.ask("GET", f"/v1/events?limit=1000&{query}&cursor={pages[-1]['next']}", key=key))
         return [event for page in pages for event in page["events"]]
 
+    def await_next_door(self) -> None:
+        """Polls, because the feed can't catch up while the test keeps a backlog from draining."""
+        eventually(lambda: self.events("type=score.changed", self.node.live_key))
+
     def play_next_door(self) -> None:
         self.node.ask("POST", "/v1/leaderboards", {"id": "quiet"}, key=self.node.live_key)
         self.node.ask("POST", "/v1/scores/update", {"leaderboard": "quiet", "user": "zoe", "score": 1}, key=self.node.live_key)
@@ -62,7 +66,8 @@ class Overload(BacklogTest):
         self.create("xp", **by("sum"))
         self.create("cup", **by("sum"))
         self.create("gone", dimensions=["country"])
-        eventually(lambda: len(self.events("type=leaderboard.created")) == 3)
+        self.node.catch_up("feed")
+        self.assertEqual(len(self.events("type=leaderboard.created")), 3)
         self.stall("everything")
         self.stall("draining", "NEW.record = OLD.record")
         self.flood("xp", 12_000)
@@ -76,7 +81,7 @@ class Overload(BacklogTest):
         self.node.on("cup", "POST /replays", by("best"))
         self.resume()
 
-        eventually(lambda: self.events("type=score.changed", self.node.live_key))
+        self.await_next_door()
         self.assertEqual(len(self.events("type=entry.removed,user.erased,leaderboard.deleted")), 3)
         self.assertEqual((self.totals("ann"), self.sql("SELECT DISTINCT project FROM history_backlogs")), ([], [("play",)]))
         eventually(lambda: self.events("type=leaderboard.changed"))
@@ -100,7 +105,7 @@ class ManyProjects(BacklogTest):
         for number in range(40):
             self.node.administer("POST", "/tenants/default/projects", {"id": f"game{number}", "name": "Game"})
             keys.append(self.node.administer("POST", f"/projects/game{number}/keys", {"name": "k", "scopes": scopes})["key"])
-        eventually(lambda: "code" not in self.node.ask("GET", "/v1/leaderboards", key=keys[-1]))
+        self.assertNotIn("code", self.node.ask("GET", "/v1/leaderboards", key=keys[-1]))
         for key in keys:
             self.node.ask("POST", "/v1/leaderboards", {"id": "xp", **by("sum")}, key=key)
         self.stall("everything")
@@ -111,10 +116,11 @@ class ManyProjects(BacklogTest):
         self.play_next_door()
         self.node.restart(orderly=False)
         self.sql("DROP TRIGGER everything")
-        eventually(lambda: self.events("type=score.changed", self.node.live_key))
+        self.await_next_door()
         self.assertEqual(self.sql("SELECT count(DISTINCT project) FROM history_backlogs"), [(40,)])
         self.sql("DROP TRIGGER draining")
-        eventually(lambda: not self.sql("SELECT * FROM history_backlogs"))
+        self.node.catch_up("feed")
+        self.assertEqual(self.sql("SELECT * FROM history_backlogs"), [])
         for key in keys:
             self.assertEqual([event["data"]["score"] for event in self.events("type=score.changed&user=u7", key)], list(range(1, 9)))
 
@@ -126,14 +132,16 @@ class Erasure(BacklogTest):
 
         self.create("xp", **by("sum"))
         self.flood("xp", 26_000)
-        eventually(lambda: len(self.totals("u1")) == 260)
+        self.node.catch_up("feed")
+        self.assertEqual(len(self.totals("u1")), 260)
         self.sql("CREATE TRIGGER held BEFORE DELETE ON history_erasures BEGIN SELECT RAISE(ABORT, 'held'); END")
         self.node.ask("DELETE", "/v1/users/u1")
         self.play("xp", u1=[7])
-        eventually(lambda: self.totals("u1")[-1:] == [7])
+        self.node.catch_up("feed")
         self.assertEqual((self.totals("u1"), self.sql("SELECT DISTINCT member FROM history_erasures")), ([7], [("u1",)]))
         self.sql("DROP TRIGGER held")
         self.node.restart(orderly=False)
+        # Polls, to show that the erasure goes on by itself.
         eventually(lambda: not self.sql("SELECT * FROM history_erasures"))
         self.assertEqual((self.totals("u1"), stored()), ([7], [(26_000 - 260 + 1,)]))
 
@@ -142,13 +150,15 @@ class Damage(BacklogTest):
     def test_the_feed_continues_after_records_that_it_cannot_decode(self) -> None:
         for board in ("lost", "damaged", "sound"):
             self.create(board, **WEEKS)
-        eventually(lambda: len(self.events("type=leaderboard.created")) == 3)
+        self.node.catch_up("feed")
+        self.assertEqual(len(self.events("type=leaderboard.created")), 3)
         self.sql("DELETE FROM history_boards WHERE leaderboard = 'lost'")
         self.sql("UPDATE history_boards SET definition = 'x' WHERE leaderboard = 'damaged'")
         self.node.restart(orderly=True)
         for score, board in enumerate(("lost", "damaged", "lost", "sound")):
             self.submit(board, "ann", score)
-        eventually(lambda: sorted(self.totals("ann")) == [1, 3])
+        self.node.catch_up("feed")
+        self.assertEqual(sorted(self.totals("ann")), [1, 3])
         self.assertEqual([gap["reason"] for gap in self.node.administer("GET", "/feed", {})["gaps"]], ["unreadable"])
 
 
@@ -171,24 +181,28 @@ class Removals(RedisTest):
         with redis.Redis("127.0.0.1", self.port, password=self.node.key) as client:
             for users in batches:
                 client.zadd("xp", dict.fromkeys(users, 1))
-            eventually(lambda: self.totals("u11999") and not self.sql("SELECT * FROM history_backlogs"))
+            self.node.catch_up("feed")
+            self.assertTrue(self.totals("u11999"))
+            self.assertEqual(self.sql("SELECT * FROM history_backlogs"), [])
             self.stall("everything")
             self.stall("draining", "NEW.record = OLD.record")
             for users in batches:
                 client.zrem("xp", *users)
         self.play_next_door()
         self.resume()
-        eventually(lambda: self.events("type=score.changed", self.node.live_key))
+        self.await_next_door()
         self.assertEqual(self.events("type=entry.removed&user=u11999"), [])
         self.sql("DROP TRIGGER draining")
-        eventually(lambda: not self.sql("SELECT * FROM history_backlogs"))
+        self.node.catch_up("feed")
+        self.assertEqual(self.sql("SELECT * FROM history_backlogs"), [])
         self.assertEqual(self.sql("SELECT count(*), count(DISTINCT member) FROM history_events_1 WHERE type = 'r'"), [(12_000, 12_000)])
 
 
 class DamagedLog(RedisTest):
     def test_the_feed_continues_behind_the_next_checkpoint(self) -> None:
         self.create("xp")
-        eventually(lambda: self.events("type=leaderboard.created"))
+        self.node.catch_up("feed")
+        self.assertTrue(self.events("type=leaderboard.created"))
         self.stall("everything")
         self.play("xp", unlucky=[1], bob=[1])
         with min((self.node.folder / "laurel-data/log").glob("0*")).open("r+b") as segment:
@@ -196,9 +210,11 @@ class DamagedLog(RedisTest):
             segment.write(b"damaged")
         eventually(lambda: self.node.administer("GET", "/feed", {})["problem"])
         self.resume()
+        # The gap needs a checkpoint, which comes on a timer.
         eventually(lambda: self.sql("SELECT * FROM history_gaps"))
         self.play("xp", ann=[5])
-        eventually(lambda: self.totals("ann") == [5])
+        self.node.catch_up("feed")
+        self.assertEqual(self.totals("ann"), [5])
 
 
 class Outage(RedisTest):
@@ -212,9 +228,10 @@ class Outage(RedisTest):
             ran = subprocess.run([PROGRAMS / "laurel", *command], cwd=self.node.folder, capture_output=True, check=False, timeout=PATIENCE)
             return ran.returncode == 0
 
-        eventually(lambda: succeeds("backup", "verify", os.environ["LAUREL_BACKUP"]))
+        eventually(lambda: succeeds("backup", "verify", os.environ["LAUREL_BACKUP"]), costly=True)
         self.create("xp", **by("sum"), **WEEKS)
-        eventually(lambda: self.events("type=leaderboard.created"))
+        self.node.catch_up("feed")
+        self.assertTrue(self.events("type=leaderboard.created"))
         self.stall("everything")
         self.flood("xp", 1000, metadata={"padding": "x" * 1000})
         self.node.on("xp", "POST /clock", to="2031-03-12T12:00:00Z")
@@ -231,8 +248,10 @@ class Outage(RedisTest):
         self.node.restart(orderly=False)
         self.sql("DROP TRIGGER everything")
 
+        self.node.catch_up("feed")
+        # A cut of the log can add a file after that round.
         eventually(lambda: not any((data / "feed-spool").iterdir()))
-        eventually(lambda: self.totals("u0")[-1] == 11)
+        self.assertEqual(self.totals("u0")[-1], 11)
         self.assertEqual(len(self.events("type=season.closed,user.erased")), 2)
         self.assertEqual(len(self.events("type=score.changed", self.node.live_key)), 1)
         self.assertEqual(self.totals("u0"), sorted(set(self.totals("u0"))))
@@ -252,7 +271,8 @@ class Replaced(BacklogTest):
         self.create("xp", **by("sum"), **WEEKS)
         self.create("gone")
         self.play("xp", ann=[1], eve=[1])
-        eventually(lambda: self.totals("eve"))
+        self.node.catch_up("feed")
+        self.assertTrue(self.totals("eve"))
         self.stall("everything")
         self.play("xp", ann=[2])
         self.node.on("gone", "DELETE")
@@ -261,8 +281,10 @@ class Replaced(BacklogTest):
         eventually(lambda: self.node.administer("GET", "/feed", {})["problem"])
         with mock.patch.dict(os.environ, LAUREL_HISTORY=f"sqlite:{self.node.folder}/empty.sqlite"):
             self.node.restart(orderly=True)
-        eventually(lambda: len(self.events("type=season.closed,user.erased,leaderboard.deleted")) == 3)
+        self.node.catch_up("due_work", "feed")
+        self.assertEqual(len(self.events("type=season.closed,user.erased,leaderboard.deleted")), 3)
         self.assertEqual((self.totals("ann"), self.node.administer("GET", "/feed", {})["gaps"]), ([1, 3], []))
+        # The file is removed only after the round has ended.
         eventually(lambda: not any((self.node.folder / "laurel-data/feed-bookmarks").iterdir()))
 
 
@@ -293,5 +315,6 @@ class StartDuringOutage(unittest.TestCase):
         self.assertRegex(shown.stderr.decode(), r"can't be read(?s:.*)holds [1-9]\d* of at most 8589934592 bytes")
 
         subprocess.run([*psql, "ALTER DATABASE postgres ALLOW_CONNECTIONS true"], check=True, timeout=PATIENCE)
+        # Polls, to show that the feed resumes by itself.
         eventually(lambda: client.ask("GET /v1/events?type=score.changed").get("events"))
         self.assertEqual(server.administer("GET /feed")["gaps"], [])

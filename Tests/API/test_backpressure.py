@@ -107,7 +107,8 @@ class Backpressure(ConfiguredTest):
 
         eventually(lambda: not self.is_paused())
         self.assertEqual(client.zincrby("xp", 1, "ann"), 2)
-        eventually(lambda: len(self.ask("GET", "/v1/events?type=score.changed")["events"]) == 3)
+        self.node.catch_up("feed")
+        self.assertEqual(len(self.ask("GET", "/v1/events?type=score.changed")["events"]), 3)
         caught_up = {"lag_seconds": 0, "near_limit": False, "backpressure": True, "scores_paused": False, "gaps": []}
         eventually(lambda: self.ask("GET", f"{PROJECT}/feed") == caught_up)
 

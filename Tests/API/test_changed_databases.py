@@ -53,7 +53,8 @@ class Changed(unittest.TestCase):
 
     def store(self, user: str) -> None:
         self.score(user)
-        eventually(lambda: user in self.scorers())
+        self.servers.catch_up("feed")
+        self.assertIn(user, self.scorers())
 
     def reported(self, *causes: str) -> None:
         eventually(lambda: all(cause in str(self.servers.administer("GET /diagnostics")) for cause in causes))
@@ -127,20 +128,23 @@ class Files(Changed):
         self.put_back("history.sqlite")
         self.servers.extra_settings[0] = {"purge-after-seconds": 0}
         self.servers.start()
-        eventually(lambda: self.scorers() == ["ann", "bob"])
+        self.servers.catch_up("feed")
+        self.assertEqual(self.scorers(), ["ann", "bob"])
         eventually(lambda: "lost its latest events" in (self.folder / "node-0.log").read_text())
         self.servers.restart()
         self.reported("control database has lost changes", "history has lost its latest events")
         self.assertNotIn("project.purge", str(administer("GET /audit")))
         self.accept("older_control", "older_history")
-        eventually(lambda: "project.purge" in str(administer("GET /audit")))
+        self.servers.catch_up("retention")
+        self.assertIn("project.purge", str(administer("GET /audit")))
         self.accept()
 
     def test_a_missing_history_is_refilled_or_gets_gaps_and_stays_out_of_backups(self) -> None:
         self.servers.stop(signal.SIGTERM)
         self.remove("history.sqlite")
         self.servers.start()
-        eventually(lambda: self.scorers() == ["ann"])
+        self.servers.catch_up("feed")
+        self.assertEqual(self.scorers(), ["ann"])
         self.assertEqual(self.servers.administer("GET /feed")["gaps"], [])
         self.reported("history was found empty")
         self.assertRaisesRegex(AssertionError, "history", self.servers.operate, "backup", self.folder / "early")
@@ -157,7 +161,8 @@ class Files(Changed):
         self.servers.stop(signal.SIGTERM)
         self.remove("history.sqlite")
         self.servers.start()
-        eventually(lambda: self.scorers() == ["bob"])
+        self.servers.catch_up("feed")
+        self.assertEqual(self.scorers(), ["bob"])
         self.assertEqual({(gap["first_record"], gap["reason"]) for gap in self.servers.administer("GET /feed")["gaps"]}, {(1, "cut")})
 
 
@@ -199,7 +204,8 @@ class Postgres(Changed):
         self.postgres.close()
         self.sql(standby.database, "SELECT pg_promote()")
         self.reported("control database has lost changes", "history has lost its latest events")
-        eventually(lambda: self.scorers() == ["ann", "bob"])
+        self.servers.catch_up("feed")
+        self.assertEqual(self.scorers(), ["ann", "bob"])
         self.servers.administer(f"POST /keys/{leaked['id']}/revoke")
         self.assertEqual([self.works(key) for key in (lost, revoked, leaked, self.make_key())], [False, False, False, True])
         self.accept("older_control", "older_history")

@@ -72,7 +72,8 @@ class HistoryBackups(unittest.TestCase):
 
     def store(self, *users: str) -> None:
         self.submit(*users)
-        eventually(lambda: self.scorers()[-len(users):] == [*users])
+        self.server.catch_up("feed")
+        self.assertEqual(self.scorers()[-len(users):], [*users])
 
     def page(self) -> Document:
         return self.ask("GET /v1/events?limit=1000")
@@ -95,9 +96,13 @@ class HistoryBackups(unittest.TestCase):
     def received(self, path: str, count: int) -> list[str]:
         return [message["data"]["leaderboard"] for message in self.receiver.wait(path, count)]
 
+    def expect_replay(self, replay: str, state: str) -> None:
+        self.server.catch_up("feed", "replays")
+        self.assertEqual(self.ask(f"GET {BOARD}/replays/{replay}")["state"], state)
+
     def switch(self, replay: str, verb: str) -> None:
         self.ask(f"POST {BOARD}/replays/{replay}/{verb}")
-        eventually(lambda: self.ask(f"GET {BOARD}/replays/{replay}")["state"] == ("adopted" if verb == "adopt" else "ready"))
+        self.expect_replay(replay, "adopted" if verb == "adopt" else "ready")
 
     def back_up(self, code: int = 0) -> str:
         done = subprocess.run([PROGRAMS / "laurel", "backup", self.backup, "--admin", f"127.0.0.1:{self.server.admin}", "--token",
@@ -127,8 +132,9 @@ class HistoryBackups(unittest.TestCase):
         self.replay = self.ask(f"POST {BOARD}/replays", {"without_users": ["bob"]})["id"]
         self.switch(self.replay, "adopt")
         self.store("cid")
-        eventually(lambda: self.server.administer(f"GET {self.sent}/deliveries?state=delivered")["items"])
-        eventually(lambda: self.server.administer(f"GET {self.busy}").get("failing_since"))
+        self.server.catch_up("deliveries")
+        self.assertTrue(self.server.administer(f"GET {self.sent}/deliveries?state=delivered")["items"])
+        self.assertTrue(self.server.administer(f"GET {self.busy}").get("failing_since"))
         self.before = self.state()
 
     def state(self) -> list[object]:
@@ -235,7 +241,8 @@ class HistoryBackups(unittest.TestCase):
             days = [(today - datetime.timedelta(days=choice.randrange(1, 30))).isoformat() for _ in range(200)]
             updates = [{"leaderboard": "xp", "user": f"u{choice.randrange(30 * seed)}", "score": 1, "at": day} for day in days]
             self.ask("POST /v1/scores/update", {"updates": updates})
-            eventually(lambda: self.counted("scores") == 200 * seed)
+            self.server.catch_up("feed")
+            self.assertEqual(self.counted("scores"), 200 * seed)
 
         def analytics() -> list[set[tuple[object, ...]]]:
             self.counted("players")
@@ -256,7 +263,7 @@ class HistoryBackups(unittest.TestCase):
         self.subscribe("/sent")
         replay = self.ask(f"POST {BOARD}/replays", {"without_users": ["ann"]})["id"]
         self.store("ann", "bob")
-        eventually(lambda: self.ask(f"GET {BOARD}/replays/{replay}")["state"] == "ready")
+        self.expect_replay(replay, "ready")
         time.sleep(0.01)
         moment = now()
         time.sleep(0.01)
@@ -269,7 +276,7 @@ class HistoryBackups(unittest.TestCase):
         self.restore("--at", moment)
         self.assertEqual(self.page()["events"], [event for event in page["events"] if event["timestamp"] < moment])
         self.assertEqual((self.counted("scores"), self.counted("players")), (2, 2))
-        eventually(lambda: self.ask(f"GET {BOARD}/replays/{replay}")["state"] == "ready")
+        self.expect_replay(replay, "ready")
         self.store("cid")
         self.assertEqual((self.scorers(page["next"]), self.top()), (["cid"], {"ann": 1, "bob": 1, "cid": 1}))
         self.ask("POST /v1/leaderboards", {"id": "after"})
@@ -336,24 +343,26 @@ class HistoryBackups(unittest.TestCase):
         self.start(cluster, postgres=True)
         url, dump = cluster.settings(0)["history"], self.folder / "dump"
 
-        def wait_for_stream(user: str) -> None:
+        def expect_in_stream(user: str) -> None:
+            cluster.catch_up("deliveries")
             subject = "lrl.twin0.events.default.score.changed"
-            eventually(lambda: cluster.stream("INFO.LRL-twin0-events", {"subjects_filter": subject})["state"].get("subjects"))
-            eventually(lambda: user.encode() in b64decode(
-                cluster.stream("MSG.GET.LRL-twin0-events", {"last_by_subj": subject})["message"]["data"]))
+            self.assertTrue(cluster.stream("INFO.LRL-twin0-events", {"subjects_filter": subject})["state"].get("subjects"))
+            last = cluster.stream("MSG.GET.LRL-twin0-events", {"last_by_subj": subject})
+            self.assertIn(user.encode(), b64decode(last["message"]["data"]))
 
         run(cluster.tools / "pg_dump", "-Fc", "-f", dump, url)
         for number in range(8):
             self.store(f"old-{number}")
+        # Polls, to show that the publisher runs by itself.
         eventually(lambda: "LRL-twin0-events" in cluster.stream("NAMES")["streams"])
-        wait_for_stream("old-7")
+        expect_in_stream("old-7")
         page = self.page()
         cluster.stop(signal.SIGKILL)
         run(cluster.tools / "psql", "-Xc", "DROP SCHEMA public CASCADE; CREATE SCHEMA public", url)
         run(cluster.tools / "pg_restore", "-d", url, dump)
         cluster.start()
         self.store("new-0")
-        wait_for_stream("new-0")
+        expect_in_stream("new-0")
         self.assertEqual(self.scorers(page["next"])[-1:], ["new-0"])
         self.assertEqual(self.page()["events"][:-1], page["events"])
 

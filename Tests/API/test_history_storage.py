@@ -38,7 +38,8 @@ class HistoryStorage(unittest.TestCase):
 
     def store(self, user: str) -> None:
         self.client.ask("POST /v1/scores/update", {"leaderboard": "xp", "user": user, "score": 1})
-        eventually(lambda: self.events(user))
+        self.server.catch_up("feed")
+        self.assertTrue(self.events(user))
 
     def fill(self) -> list[str]:
         """Each player has two scores."""
@@ -62,7 +63,8 @@ class HistoryStorage(unittest.TestCase):
         leavers = [*users[:2], "last"]
         for user in leavers:
             self.client.ask(f"DELETE /v1/users/{user}")
-        eventually(lambda: not any(map(self.events, leavers)))
+        self.server.catch_up("feed")
+        self.assertEqual([event for user in leavers for event in self.events(user)], [])
         self.assertEqual(set(score_blocks.rows(history)), {row for row in before if row[7] not in leavers})
         self.assertEqual(len(self.events(users[2])), 2)
         # A search by time doesn't read earlier blocks.
@@ -108,7 +110,7 @@ class HistoryStorage(unittest.TestCase):
             self.assertEqual({"leaderboard": row["leaderboard"], "user": row["member"]} | row["data"], event["data"])
             self.assertEqual(sql(f"SELECT count(*) FROM history_scores('default', {at}, {at})"), "0")
         self.client.ask("POST /v1/scores/update", {"leaderboard": "xp", "user": "nul", "score": 1, "metadata": {"z": "\\u0000\0🏁"}})
-        eventually(lambda: self.events("nul"))
+        self.server.catch_up("feed")
         (event,) = self.events("nul")
         text = sql(f"SELECT data->'metadata'->>'z' FROM history_scores('default', '{event['timestamp']}') WHERE member = 'nul'")
         self.assertEqual(text, "\\u0000\ufffd🏁")
@@ -125,7 +127,8 @@ class HistoryStorage(unittest.TestCase):
             last = sql("SELECT max(number) FROM history_volumes")
             sql("UPDATE history_volumes SET period = period - 2, begun_at = begun_at - 2 * 86400000")
             submit(user)
-            eventually(lambda: sql("SELECT max(number) FROM history_volumes") != last)
+            self.server.catch_up("feed")
+            self.assertNotEqual(sql("SELECT max(number) FROM history_volumes"), last)
 
         def warns(state: str) -> bool:
             submit("other")
@@ -150,4 +153,5 @@ class HistoryStorage(unittest.TestCase):
         self.assertTrue(self.events("last"))
         store_two_days_later("dan")
         eventually(has_dropped)
-        eventually(lambda: sql("SELECT member FROM harmless WHERE member != 'other' ORDER BY turn").split() == ["cid", "dan"])
+        self.server.catch_up("feed")
+        self.assertEqual(sql("SELECT member FROM harmless WHERE member != 'other' ORDER BY turn").split(), ["cid", "dan"])

@@ -7,7 +7,7 @@ import subprocess
 from configured import ConfiguredTest
 from laureld import PROGRAMS
 from visitors import Visitor
-from waiting import PATIENCE, eventually
+from waiting import PATIENCE
 
 PASSWORD = "gravel otter lantern plum"
 
@@ -75,7 +75,8 @@ class AdminCommands(ConfiguredTest):
         self.ask("POST", "/v1/leaderboards", {"id": "race"})
         self.ask("POST", "/v1/scores/update", {"leaderboard": "race", "user": "ann", "score": 1})
         tail = "feed tail default --once --since 2020-01-01T00:00:00Z"
-        eventually(lambda: self.lines(f"{tail} --type leader.changed") != [])
+        self.node.catch_up("due_work", "feed")
+        self.assertNotEqual(self.lines(f"{tail} --type leader.changed"), [])
         types = "--type leaderboard.created --type leader.changed"
         self.assertEqual([line.split()[1] for line in self.lines(f"{tail} {types}")], ["leaderboard.created", "leader.changed"])
         self.assertEqual(self.lines(f"webhooks replay {endpoint} --project default --dry-run {types}"), ["2 events would be sent."])
@@ -91,4 +92,5 @@ class AdminCommands(ConfiguredTest):
         self.assertEqual(endpoint["last week"], "0 delivered, 0 waiting, 0 failed")
         self.ask("POST", "/v1/leaderboards", {"id": "race"})
         deliveries = f"webhooks deliveries {endpoint['id']} --project default"
-        eventually(lambda: " - The connection was refused. " in self.lines(deliveries)[-1])
+        self.node.catch_up("feed", "deliveries")
+        self.assertIn(" - The connection was refused. ", self.lines(deliveries)[-1])

@@ -3,7 +3,6 @@
 import threading
 import time
 from datetime import UTC, datetime, timedelta
-from functools import partial
 from typing import Any
 
 from fixtures.chat_services import PATHS, Services, shown_by_discord, shown_by_slack
@@ -24,9 +23,18 @@ class Chat(DisplayTest):
         self.assertEqual(self.post(f"{HOME}/connections", {"url": urls["slack"], "format": "slack", "types": ""}), 303)
         self.endpoints = [f"{ENDPOINTS}/{each['id']}" for each in self.do("GET", ENDPOINTS)["items"]]
 
+    def deliver(self) -> None:
+        self.node.catch_up("due_work", "feed", "deliveries")
+
+    def end_season(self, board: str = "harbour") -> str:
+        season = str(self.do("POST", f"/v1/leaderboards/{board}/seasons/end?window=weekly")["season"])
+        time.sleep(0.002)  # It ends with the next millisecond.
+        return season
+
     def messages(self, count: int) -> list[str]:
         """What people read, which is the same in both channels."""
-        eventually(lambda: all(len(posts) >= count for posts in self.server.posts.values()))
+        self.deliver()
+        self.assertGreaterEqual(min(map(len, self.server.posts.values())), count)
         texts = [shown_by_discord(*post) for post in self.server.posts["discord"]]
         self.assertCountEqual(texts, [shown_by_slack(*post) for post in self.server.posts["slack"]])
         return texts
@@ -36,7 +44,7 @@ class Chat(DisplayTest):
         self.do("POST", "/v1/leaderboards", {"id": board, "windows": HARBOUR["windows"], "dimensions": ["clan"]} | definition)
         for user, score in scores.items():
             self.submit(user, score, board, dimensions={"clan": user[0]})
-        return str(self.do("POST", f"/v1/leaderboards/{board}/seasons/end?window=weekly")["season"])
+        return self.end_season(board)
 
     def ban(self, user: str) -> None:
         client = self.connect("http")
@@ -48,10 +56,12 @@ class Chat(DisplayTest):
         self.do("PUT", f"/v1/players/{MONA}", {"name": "Mona", "anonymous": True})
         for count, (user, lap) in enumerate(((MONA, 9000), ("otto", 8000)), 1):
             self.submit(user, lap)
-            eventually(partial(lambda least: len(self.server.posts["slack"]) >= least, count))
-        self.do("POST", f"{BOARD}/seasons/end?window=weekly")
-        eventually(lambda: all(any("9.000" in str(post) and "8.000" in str(post) and "\\n" in str(post) for post in posts)
-                               for posts in self.server.posts.values()))
+            self.deliver()
+            self.assertGreaterEqual(len(self.server.posts["slack"]), count)
+        self.end_season()
+        self.deliver()
+        for posts in self.server.posts.values():
+            self.assertTrue(any("9.000" in str(post) and "8.000" in str(post) and "\\n" in str(post) for post in posts), posts)
         texts = [shown_by_slack(*post) for post in self.server.posts["slack"]]
         self.assertIn("Anonymous", texts[0])
         self.assertNotRegex("".join(texts), f"Mona|{MONA[:8]}")
@@ -62,7 +72,8 @@ class Chat(DisplayTest):
 
         def close(board: str, **definition: str) -> str:
             season = self.play_season(board, definition, {"ann": 5, "eve": 99})
-            eventually(lambda: "season.closed" in str(self.do("GET", f"/v1/events?leaderboard={board}")))
+            self.node.catch_up("due_work", "feed")
+            self.assertIn("season.closed", str(self.do("GET", f"/v1/events?leaderboard={board}")))
             return season
 
         discord = next(endpoint for endpoint in self.endpoints if self.do("GET", endpoint)["format"] == "discord")
@@ -79,7 +90,7 @@ class Chat(DisplayTest):
         self.do("POST", "/v1/leaderboards/last/undo-clear?force=true")
         self.do("POST", f"{discord}/resume")
         self.assertIn(f"harbour ({season}) has ended.\n1st: ann, 5", self.podiums(1))
-        eventually(lambda: skipped("scores were removed") == 2 and skipped("score was cleared") == 1)
+        self.assertEqual((skipped("scores were removed"), skipped("score was cleared")), (2, 1))
         self.assertNotIn("99", str(self.server.posts["discord"]))
 
     def test_a_snapshot_is_posted_and_a_backfill_is_not(self) -> None:
@@ -88,7 +99,7 @@ class Chat(DisplayTest):
         self.do("POST", f"{project}/endpoints", {
             "format": "discord", "url": f"http://127.0.0.1:{self.server.server_port}{PATHS['discord']}", "types": ["season.closed"]})
         self.key = self.do("POST", f"{project}/keys", {"name": "test", "scopes": ["read", "write", "admin"]})["key"]
-        eventually(lambda: "code" not in self.ask("GET", "/v1/leaderboards"))
+        self.assertNotIn("code", self.ask("GET", "/v1/leaderboards"))
         windows = [{"name": "day", "every": "day"}, {"name": "months", "every": "month", "snapshots": 2}]
         self.do("POST", "/v1/leaderboards", {"id": "harbour", "windows": windows})
         self.do("POST", f"{BOARD}/clock?to=2031-03-03T12:00:00Z")
@@ -108,17 +119,17 @@ class Chat(DisplayTest):
     def test_a_held_podium_is_posted_when_it_settles(self) -> None:
         season = self.play_season("harbour", {"hold_claims": "confirmation"}, {"ann": 50, "eve": 9999})
         held = f"harbour ({season}) has ended.\nThe results are under review."
-        eventually(lambda: held in [shown_by_slack(*post) for post in self.server.posts["slack"]])
+        self.deliver()
+        self.assertIn(held, [shown_by_slack(*post) for post in self.server.posts["slack"]])
         self.ban("eve")
         self.do("POST", f"{BOARD}/result/confirm?window=weekly&season={season}")
         self.assertEqual(self.podiums(1), [f"The results of harbour ({season}) are final.\n1st: ann, 50"])
 
     def podiums(self, count: int) -> list[str]:
-        def posted() -> list[str]:
-            return [text for post in self.server.posts["discord"] if "\n1st" in (text := shown_by_discord(*post))]
-
-        eventually(lambda: len(posted()) >= count)
-        return posted()
+        self.deliver()
+        posted = [text for post in self.server.posts["discord"] if "\n1st" in (text := shown_by_discord(*post))]
+        self.assertGreaterEqual(len(posted), count)
+        return posted
 
     def test_podiums_show_clans_cohorts_and_ties_once(self) -> None:
         scores = {"ann": 5, "bob": 8, "abe": 5, "cid": 1}
@@ -154,7 +165,8 @@ class Chat(DisplayTest):
         self.server.refusals = {"slack": ["403 Forbidden\r\n\r\ninvalid_token"], "discord": ['403 Forbidden\r\n\r\n{"code":50013}']}
         self.do("POST", "/v1/leaderboards", {"id": "harbour"})
         self.submit("ann", 1)
-        eventually(lambda: all(self.do("GET", endpoint)["pause_reason"] == "gone" for endpoint in self.endpoints))
+        self.deliver()
+        self.assertEqual([self.do("GET", endpoint)["pause_reason"] for endpoint in self.endpoints], ["gone"] * 2)
 
     def test_leaders_and_winners_are_announced_and_the_url_stays_secret(self) -> None:
         for endpoint in self.endpoints:
@@ -167,7 +179,7 @@ class Chat(DisplayTest):
         self.submit("bob", 90000)
         ranking = f"Harbour <GP> ({self.do('GET', f'{BOARD}/top?window=weekly')['season']})"
         self.assertCountEqual(self.messages(2), [f"Mona took the lead with 1:23.456 on {each}." for each in ("Harbour <GP>", ranking)])
-        self.do("POST", f"{BOARD}/seasons/end?window=weekly")
+        self.end_season()
         self.assertEqual(self.messages(3)[2], f"{ranking} has ended.\n1st: Mona, 1:23.456\n2nd: bob, 1:30.000")
         self.submit(MONA, 85000)
         self.messages(4)
@@ -196,9 +208,13 @@ class Chat(DisplayTest):
         self.server.refusals["slack"] = ["429 Slow\r\nRetry-After: 1"] * 2
         self.do("POST", "/v1/leaderboards", {"id": "harbour"})
         self.submit("ann", 1)
+        # Catching up doesn't wait for retries.
+        eventually(lambda: all(self.server.posts.values()))
         self.assertEqual(self.messages(1), ["ann took the lead with 1 on harbour."])
         self.server.refusals = {service: ["400 Bad Request", "404 Not Found"] for service in PATHS}
         self.submit("bob", 2)
-        eventually(lambda: all(self.do("GET", endpoint)["last_week"]["failed"] == 1 for endpoint in self.endpoints))
+        self.deliver()
+        self.assertEqual([self.do("GET", endpoint)["last_week"]["failed"] for endpoint in self.endpoints], [1, 1])
         self.submit("cid", 3)
-        eventually(lambda: all(self.do("GET", endpoint)["pause_reason"] == "gone" for endpoint in self.endpoints))
+        self.deliver()
+        self.assertEqual([self.do("GET", endpoint)["pause_reason"] for endpoint in self.endpoints], ["gone"] * 2)

@@ -24,6 +24,7 @@ class Destinations(ConfiguredTest):
         self.start("webhook-allow=127.0.0.0/8", OTEL_EXPORTER_OTLP_ENDPOINT=url, OTEL_METRIC_EXPORT_INTERVAL="500")
         self.assertNotIn("code", self.ask("POST", "/admin/v1/projects/default/endpoints", {"url": url}))
         self.ask("POST", "/v1/leaderboards", {"id": "race"})
+        # Polls, to show that webhooks and metrics are sent by themselves.
         eventually(lambda: paths >= {"/?token=A", "/v1/metrics?token=A"})
 
     def test_a_host_may_have_an_underscore(self) -> None:

@@ -38,7 +38,8 @@ class Agreement(unittest.TestCase):
         first |= {"cluster-followers": 1, "history": "off", "backup-key": "hush" * 9,
                   "cluster-log-keep": "1440m", "demo": "no", "webhook-allow": "127.0.0.2, 127.0.0.1", "checkpoint-seconds": 7}
         self.cluster.open()
-        eventually(lambda: "cluster-followers is 1 on this node, but 2 on node-1, node-2" in self.laurel("doctor", "--json", code=None))
+        difference = "cluster-followers is 1 on this node, but 2 on node-1, node-2"
+        eventually(lambda: difference in self.laurel("doctor", "--json", code=None), costly=True)
         report = self.laurel("doctor", "--json", code=6)
         self.assertIn("history is off on this node, but set on node-1", report)
         self.assertIn("backup-key is set on this node, but different on node-1", report)
@@ -51,7 +52,7 @@ class Agreement(unittest.TestCase):
         first["backup-key"] = "hush" * 8
         self.cluster.kill()
         eventually(lambda: "same cluster settings again" in (self.cluster.folder / "node-1.log").read_text())
-        eventually(lambda: "The setting " not in self.laurel("doctor", "--json", code=None))
+        eventually(lambda: "The setting " not in self.laurel("doctor", "--json", code=None), costly=True)
 
     def test_a_full_log_accepts_deletions_and_can_be_resized(self) -> None:
         # Without followers, nodes don't truncate the log.

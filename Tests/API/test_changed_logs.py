@@ -109,6 +109,6 @@ class SharedLog(Fixture):
                 return True
             return False
 
-        eventually(is_released)
+        eventually(is_released, costly=True)
         eventually(lambda: self.score(cluster) == 3)
         eventually(lambda: "was seen" not in str(cluster.administer("GET /diagnostics")))

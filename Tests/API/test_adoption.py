@@ -5,6 +5,7 @@ import itertools
 import json
 import os
 import tempfile
+import time
 import unittest
 from pathlib import Path
 from typing import Any
@@ -19,7 +20,7 @@ from processes import run
 from servers import Cluster, Standalone
 from stage import SUM
 from twin.sorted_sets import SetHistory
-from waiting import PATIENCE, eventually
+from waiting import PATIENCE
 
 HIDE: Document = {"rule": "beyond", "score": 100, "then": "hide"}
 
@@ -56,7 +57,7 @@ class Restores(unittest.TestCase):
         def prepare(project: str) -> str:
             server.administer("POST /tenants/default/projects", {"id": project, "name": "Game"})
             key: str = server.administer(f"POST /projects/{project}/keys", {"name": "test", "scopes": ["read", "write", "admin"]})["key"]
-            eventually(lambda: "adoptions" in ask(key, "GET /v1/adoptions"))
+            self.assertIn("adoptions", ask(key, "GET /v1/adoptions"))
             ask(key, "PUT /v1/adoptions/lb*", {"rules": [HIDE]})
             ask(key, "PUT /v1/hidden/cheat")
             return key
@@ -85,7 +86,7 @@ class Adoption(unittest.TestCase):
         self.server.administer("POST /tenants/default/projects", {"id": self.project, "name": "Game"})
         key = self.server.administer(f"POST /projects/{self.project}/keys", {"name": "test", "scopes": ["read", "write", "admin"]})["key"]
         self.http = self.enterContext(contextlib.closing(Client(self.server.ports[0], key)))
-        eventually(lambda: "adoptions" in self.http.ask("GET /v1/adoptions"))
+        self.assertIn("adoptions", self.http.ask("GET /v1/adoptions"))
         self.redis: Any = self.enterContext(
             redis.Redis("127.0.0.1", self.port, password=key, socket_timeout=PATIENCE, decode_responses=True))
 
@@ -105,7 +106,7 @@ class Adoption(unittest.TestCase):
             events = self.ask("GET /v1/events?leaderboard=lb")["events"]
             return [f"{event['type']} {event['data'].get('user', '')}".strip() for event in events]
 
-        eventually(lambda: len(find()) > expected.count(","))
+        self.server.catch_up("due_work", "feed")
         self.assertEqual(find(), expected.split(", "))
 
     def test_an_existing_set_gains_events_names_and_analytics(self) -> None:
@@ -118,10 +119,11 @@ class Adoption(unittest.TestCase):
         self.assertEqual([entry["name"] for entry in self.ask("GET /v1/leaderboards/lb/top")["entries"]], ["Annie"])
         self.redis.zrem("lb", "ann")
         self.redis.pexpire("lb", 1)
+        time.sleep(0.01)  # Until the expiry is due.
         self.expect_events("score.changed bob, score.changed bob, leader.changed bob, leader.changed ann, entry.removed ann, "
                            "leaderboard.deleted")
         report = f"GET /projects/{self.project}/players/summary?days=2"
-        eventually(lambda: sum(day["players"] for day in self.server.administer(report)["items"]) == 1)
+        self.assertEqual(sum(day["players"] for day in self.server.administer(report)["items"]), 1)
 
     def test_whole_key_commands_have_one_event(self) -> None:
         self.adopt("lb")
@@ -145,11 +147,11 @@ class Adoption(unittest.TestCase):
         def leaders() -> list[str]:
             return [event["data"]["user"] for event in self.ask("GET /v1/events?type=leader.changed")["events"]]
 
-        eventually(lambda: len(leaders()) >= 4)
+        self.server.catch_up("due_work", "feed")
         self.assertEqual(leaders(), ["ann", "bob", "cid", "dan"])
         self.redis.zadd("lb", {"eve": 3})
         self.ask("PUT /v1/leaderboards/lb/hidden/eve")
-        eventually(lambda: len(leaders()) >= 6)
+        self.server.catch_up("due_work", "feed")
         former = [event["data"].get("previous_leader") for event in self.ask("GET /v1/events?type=leader.changed")["events"]]
         self.assertEqual(former, [None, *({"user": user} for user in ("ann", "bob", "cid", "dan")), None])
 
@@ -313,8 +315,9 @@ class Adoption(unittest.TestCase):
         self.adopt(order="asc")
         self.server.administer(f"PATCH /projects/{self.project}/settings", {"public_boards": [{"slug": "laps", "leaderboard": "lb"}]})
         browser = self.enterContext(contextlib.closing(HTTPClient(self.server.ports[0])))
-        page = eventually(lambda: (found := browser.send(link("/b/laps").request(), {})).status == 200 and found.text)
-        self.assertLess(page.index("lowest-player"), page.index("highest-player"))
+        page = browser.send(link("/b/laps").request(), {})
+        self.assertEqual(page.status, 200)
+        self.assertLess(page.text.index("lowest-player"), page.text.index("highest-player"))
 
     def test_other_databases_are_not_adopted(self) -> None:
         self.adopt("*", rules=[HIDE])
@@ -361,7 +364,8 @@ class Adoption(unittest.TestCase):
             self.assertNotIn(offer, browser.send(link(f"{home}/{page}").request(), session).text)
         self.redis.delete("lb")
         self.assertIn("cheater", browser.send(link(f"{home}/review").request(), session).text)
-        eventually(lambda: f"{self.project}/lb*" in json.dumps(self.server.administer("GET /audit")))
+        self.server.catch_up("access")
+        self.assertIn(f"{self.project}/lb*", json.dumps(self.server.administer("GET /audit")))
 
     def test_gt_and_lt_name_the_total_of_a_sum_leaderboard(self) -> None:
         for name, definition in [("whole", SUM), ("decimal", {"columns": [{"operator": "sum"}]})]:

@@ -15,7 +15,6 @@ from fixtures.tampering import altered
 from html_forms import link
 from http_messages import Request
 from player_tokens import SECRET
-from waiting import eventually
 
 TOP = "/v1/leaderboards/race/top"
 
@@ -39,7 +38,7 @@ class Verifiers(AccountPagesTest):
     def check(self, secret: str, accepts: Callable[[str], bool], is_reusable: bool = True) -> None:
         """A reusable secret is also sent first, so that caches know it."""
         if is_reusable:
-            eventually(lambda: accepts(secret))
+            self.assertTrue(accepts(secret))
         self.assertEqual([each for each in altered(secret) if accepts(each)], [])
         self.assertTrue(accepts(secret))
 
@@ -95,7 +94,7 @@ class Verifiers(AccountPagesTest):
 
         body = json.dumps({"leaderboard": "race", "user": "ann", "score": 1})
         self.configure(submit_secret=SECRET)
-        eventually(lambda: not submits("none"))
+        self.assertFalse(submits("none"))
         # The node refuses signatures from the second of its start.
         moment = int(time.time()) + 2
         code = hmac.digest(SECRET.encode(), f"{moment}.one-nonce.{body}".encode(), "sha256").hex()

@@ -89,7 +89,9 @@ class OneNode(NodeTest):
             export = self.node.ask("GET", "/v1/users/eva/export")
             self.assertEqual(sorted(base64.b64decode(each["data"]) for each in export["attachments"]), [b"best"] * 3 + [b"blue"] * 2)
         self.assertEqual(self.ghost("eva", **FIRST_DAY), b"best")
-        events = eventually(lambda: self.node.ask("GET", "/v1/events?user=eva")["events"])
+        self.node.catch_up("feed")
+        events = self.node.ask("GET", "/v1/events?user=eva")["events"]
+        self.assertTrue(events)
         self.assertNotIn("attachment", json.dumps(events))
 
     def test_limits_and_routes_that_take_none(self) -> None:
@@ -133,14 +135,15 @@ class OneNode(NodeTest):
         self.node.administer("PATCH", "/projects/play/settings", {"player_tokens": {"keys": [signer]}})
         keys = [self.node.key, token("ann", project="play"), token("bob", project="play"), self.node.make_key("play", "publishable")]
         self.play("ann", 1, b"lap")
-        eventually(lambda: [self.ghost("ann", key) for key in keys] == [b"lap"] * 4)
+        self.assertEqual([self.ghost("ann", key) for key in keys], [b"lap"] * 4)
         self.do("PUT /hidden/ann")
         self.assertEqual([self.ghost("ann", key) for key in keys], [b"lap", b"lap", "unknown_user", "unknown_user"])
 
     def test_a_guests_export_has_only_those_of_the_leaderboards_of_its_key(self) -> None:
         request = {"name": "game", "scopes": ["publishable"], "leaderboards": ["shown"]}
         key = self.node.administer("POST", "/projects/play/keys", request)["key"]
-        guest = eventually(lambda: "token" in (session := self.node.ask("POST", "/v1/sessions", {}, key=key)) and session)
+        guest = self.node.ask("POST", "/v1/sessions", {}, key=key)
+        self.assertIn("token", guest)
         for board in ("shown", "private"):
             self.start(board)
             self.play(guest["user"], 1, b"lap")
@@ -153,7 +156,8 @@ class OneNode(NodeTest):
         self.do("POST /clock", seconds=86400)
         self.play("ann", 3, b"replaced")
         self.play("ann", 99, b"cheat")
-        (found,) = eventually(lambda: [each for each in self.do("GET /scores/ann")["scores"] if each["score"] == 99])
+        self.node.catch_up("feed")
+        (found,) = [each for each in self.do("GET /scores/ann")["scores"] if each["score"] == 99]
         self.do(f"PUT /strikes/{found['id']}")
         self.assertEqual((self.ghost("ann"), self.ghost("ann", window="day")), (b"fair", NONE))
 
@@ -163,7 +167,8 @@ class OneNode(NodeTest):
         self.play("ida", 99, b"cheat", dimensions={"car": "blue"})
         self.do("POST /clock", seconds=86400)
         self.node.restart(orderly=True)
-        (found,) = eventually(lambda: [each for each in self.do("GET /scores/ida")["scores"] if each["score"] == 99])
+        self.node.catch_up("feed")
+        (found,) = [each for each in self.do("GET /scores/ida")["scores"] if each["score"] == 99]
         self.do(f"PUT /strikes/{found['id']}")
         self.node.restart(orderly=False)
         self.assertEqual([self.ghost("ida", **query) == noise(5) for query in ({}, FIRST_DAY, {"dimension": "car:red"})], [True] * 3)
@@ -173,11 +178,13 @@ class OneNode(NodeTest):
         for user, score in [("ann", 1), ("ann", 2), ("bob", 3), ("cid", 5)]:
             self.play(user, score, b"%d" % score)
         path = "/replays/" + self.do("POST /replays", {"columns": [{"order": "asc"}]})["id"]
-        eventually(lambda: self.do(f"GET {path}")["state"] == "ready")
+        self.node.catch_up("feed", "replays")
+        self.assertEqual(self.do(f"GET {path}")["state"], "ready")
         self.play("cid", 4, b"4")
         for action, expected in [("adopt", [NONE, b"3", b"4"]), ("undo", [b"2", b"3", b"5"])]:
             self.do(f"POST {path}/{action}")
-            eventually(lambda: self.do(f"GET {path}")["state"] not in ("adopting", "undoing"))
+            self.node.catch_up("feed", "replays")
+            self.assertEqual(self.do(f"GET {path}")["state"], "adopted" if action == "adopt" else "ready")
             for query in ({}, FIRST_DAY):
                 self.assertEqual([self.ghost(user, **query) for user in ("ann", "bob", "cid")], expected)
 

@@ -66,6 +66,7 @@ class Audit(Stage):
         self.create("cup")
         replay = "/v1/leaderboards/cup/replays/" + self.ask("POST", "/v1/leaderboards/cup/replays", {"tie": "last"})["id"]
         self.twice("POST", f"{replay}/adopt")
+        # Polls, to show that replays run by themselves.
         eventually(lambda: self.ask("GET", replay)["state"] == "adopted")
         self.twice("POST", f"{replay}/undo")
         self.twice("DELETE", replay)
@@ -122,4 +123,5 @@ class Audit(Stage):
             database.execute("BEGIN IMMEDIATE")
             self.create("race")
             self.twice("PUT", "/v1/hidden/ann")
+        # Polls, to show that the writer tries again by itself.
         eventually(lambda: self.entries() == [("leaderboard.create", "race"), ("player.hide", "ann")])

@@ -8,7 +8,7 @@ from datetime import date, timedelta
 
 from fixtures.players import PlayerTest, player
 from laureld import PROGRAMS, Document
-from waiting import PATIENCE, eventually
+from waiting import PATIENCE
 
 WEEKS: Document = {"now": "2031-03-05T12:00:00Z", "windows": [{"name": "week", "every": "week"}], "rewards": [{"name": "gold", "rank": 1}]}
 LAST_WEEK, LONG_AGO = "2031-03-02T12:00:00Z", "2019-05-01T00:00:00Z"
@@ -24,14 +24,17 @@ class DatedTest(PlayerTest):
 
     def replay(self, board: str, **changes: object) -> None:
         path = f"/replays/{self.node.on(board, 'POST /replays', changes)['id']}"
-        eventually(lambda: self.node.on(board, f"GET {path}")["state"] == "ready")
+        self.node.catch_up("feed", "replays")
+        self.assertEqual(self.node.on(board, f"GET {path}")["state"], "ready")
         self.node.on(board, f"POST {path}/adopt")
-        eventually(lambda: self.node.on(board, f"GET {path}")["state"] == "adopted")
+        self.node.catch_up("feed", "replays")
+        self.assertEqual(self.node.on(board, f"GET {path}")["state"], "adopted")
 
     def undo(self, board: str) -> None:
         path = f"/replays/{self.node.on(board, 'GET /replays')['replays'][0]['id']}"
         self.node.on(board, f"POST {path}/undo")
-        eventually(lambda: self.node.on(board, f"GET {path}")["state"] == "ready")
+        self.node.catch_up("feed", "replays")
+        self.assertEqual(self.node.on(board, f"GET {path}")["state"], "ready")
 
 
 class EndedSeasons(DatedTest):
@@ -109,7 +112,7 @@ class EndedSeasons(DatedTest):
             self.assertEqual(self.node.on("past", "POST /rewards/ann/claim", window="week", season="2031-W09")["code"], "no_reward")
         self.assertEqual(self.node.on("past", "POST /rewards/ann/claim", window="week", season="2031-W10")["reward"], "gold")
         query = "leaderboard=past&type=season.opened,season.closed"
-        eventually(lambda: len(self.events(query)) == 4)
+        self.node.catch_up("due_work", "feed")
         self.assertEqual([(event["data"]["season"], event["data"].get("backfill")) for event in self.events(query)],
                          [("2031-W09", True), ("2031-W10", None)] * 2)
 

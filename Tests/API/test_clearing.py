@@ -2,6 +2,7 @@
 
 import contextlib
 import threading
+import time
 import urllib.request
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
@@ -37,10 +38,16 @@ class Clearing(BoardTest):
     def audited(self) -> list[str]:
         return [each["action"] for each in reversed(self.admin(f"GET /audit?tenant={self.project}")["items"]) if "clear" in each["action"]]
 
+    def end_day(self) -> None:
+        self.do("POST /seasons/end", **DAY)
+        time.sleep(0.002)  # It ends with the next millisecond.
+        self.node.catch_up("due_work")
+
     def rerank(self, **rules: object) -> None:
         replay = f"/replays/{self.do('POST /replays', rules)['id']}"
         self.do(f"POST {replay}/adopt")
-        eventually(lambda: self.do(f"GET {replay}")["state"] == "adopted")
+        self.node.catch_up("feed", "replays")
+        self.assertEqual(self.do(f"GET {replay}")["state"], "adopted")
 
     def test_a_cleared_copy_that_is_undeleted_has_the_later_bans(self) -> None:
         self.create("race", dimensions=[{"name": "car", "of": "run"}])
@@ -161,13 +168,13 @@ class Clearing(BoardTest):
     def test_a_season_that_ended_early_is_paid_once(self) -> None:
         self.create("race", **PRIZES)
         self.play(ann=1)
-        self.do("POST /seasons/end", **DAY)
-        eventually(lambda: self.claim("ann") == "gold")
+        self.end_day()
+        self.assertEqual(self.claim("ann"), "gold")
         for _ in range(2):
             self.assertEqual(self.do("POST /clear")["already_paid"], ["day"])
             self.play(ann=1)
-        self.do("POST /seasons/end", **DAY)
-        eventually(lambda: self.claim("ann") == "no_reward")
+        self.end_day()
+        self.assertEqual(self.claim("ann"), "no_reward")
         self.play(bob=1)
         self.next_day()
         self.assertEqual(self.do("POST /rewards/bob/claim", window="day", season="2031-03-03.2")["reward"], "gold")
@@ -178,7 +185,9 @@ class Clearing(BoardTest):
         self.do("POST /clear")
         self.play(eve=10)
         self.play(eve=90)
-        scores = eventually(lambda: (found := self.do("GET /scores/eve")["scores"]) and found[0]["score"] == 90 and found)
+        self.node.catch_up("feed")
+        scores = self.do("GET /scores/eve")["scores"]
+        self.assertEqual(scores[0]["score"], 90)
         self.do(f"PUT /strikes/{scores[0]['id']}")
         self.assertEqual(self.scores("race"), {"eve": 10})
         self.do("POST /undo-clear", force="true")
@@ -238,7 +247,7 @@ class Clearing(BoardTest):
             self.do(request)
         self.play(bob=1)
         self.do("POST /undo-clear", force="true")
-        eventually(lambda: len(causes()) == 5)
+        self.node.catch_up("feed")
         self.assertEqual(causes(), ["clear", "undo_clear", None, "clear", "undo_clear"])
 
     def test_it_frees_quota_and_a_refused_undo_changes_nothing(self) -> None:
@@ -246,10 +255,11 @@ class Clearing(BoardTest):
         self.play(ann=1, bob=2, cat=3)
         self.admin("POST /plans", id=self.project, name="Small", quota={"entries": 2, "leaderboards": 1})
         self.admin(f"PUT /tenants/{self.project}/plan", plan=self.project)
-        users = (f"late{number}" for number in range(10_000))
-        eventually(lambda: self.submit("race", next(users), 1).get("code") == "plan_limit")
+        self.node.catch_up("meters")
+        self.assertEqual(self.submit("race", "late", 1).get("code"), "plan_limit")
         self.do("POST /clear")
-        eventually(lambda: "code" not in self.submit("race", "dan", 1))
+        self.node.catch_up("meters")
+        self.assertNotIn("code", self.submit("race", "dan", 1))
         self.assertEqual((self.refusal("POST /undo-clear", force="true"), self.scores("race")), ("plan_limit", {"dan": 1}))
 
     def test_the_public_page_and_live_boards_follow(self) -> None:
@@ -290,8 +300,10 @@ class Clearing(BoardTest):
         self.assertEqual((post(path, "clear", sure="race").status, self.scores("race")), (303, {}))
         self.assertIn(f"{path}#restore-", post(f"/p/{self.project}/deleted", "undelete").headers["location"])
         self.assertEqual((post(path, "undo-clear").status, self.scores("race")), (303, {"ann": 1}))
-        today = eventually(lambda: "were restored." in (text := browser.send(link(f"/p/{self.project}").request(), session).text) and text)
-        self.assertEqual([str(today).count(f" was {verb}.") for verb in ("created", "cleared", "deleted")], [1, 1, 0])
+        self.node.catch_up("access", "feed")
+        today = browser.send(link(f"/p/{self.project}").request(), session).text
+        self.assertIn("were restored.", today)
+        self.assertEqual([today.count(f" was {verb}.") for verb in ("created", "cleared", "deleted")], [1, 1, 0])
         self.do("POST /clear")
         self.assertEqual(post(f"/p/{self.project}/deleted", "purge-copy").status, 303)
         self.assertEqual(self.refusal("POST /undo-clear"), "unknown_leaderboard")

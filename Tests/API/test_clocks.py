@@ -115,7 +115,8 @@ class ClockTest(ConfiguredTest):
         self.boot("clock-confirm-seconds=1")
         eventually(lambda: not self.faults())
         self.assertEqual(self.season_of_score("bob"), "2031-W14")
-        eventually(lambda: self.ask("GET", "/v1/events?type=season.closed")["events"])
+        self.node.catch_up("due_work", "feed")
+        self.assertTrue(self.ask("GET", "/v1/events?type=season.closed")["events"])
 
     def test_a_restore_refuses_a_time_that_later_writes_were_dated_before(self) -> None:
         def await_backup(until: str) -> None:
@@ -168,7 +169,7 @@ class ClockTest(ConfiguredTest):
         def is_accepted(ahead: int) -> bool:
             return "entries" in self.ask("GET", f"{RACE}/top", headers={"Authorization": f"Bearer {token('ann', self.base + ahead)}"})
 
-        eventually(lambda: is_accepted(3600))
+        self.assertTrue(is_accepted(3600))
         self.assertFalse(is_accepted(400 * DAY))
         self.jump(400 * DAY)
         self.assertEqual([is_accepted(ahead) for ahead in (-60, 3600, 400 * DAY + 3600)], [False, True, True])

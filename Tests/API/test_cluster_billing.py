@@ -29,4 +29,5 @@ class Failover(BillingTest):
 
         for tenant in TENANTS:
             self.cluster.administer(f"DELETE /tenants/{tenant}")
+        # Polls, to show that purging runs by itself.
         slowly(lambda: purges() == sorted([*TENANTS, *self.keys]))

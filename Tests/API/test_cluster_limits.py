@@ -65,7 +65,8 @@ class ClusterLimits(unittest.TestCase):
     def key(self, project: str, **fields: object) -> str:
         """Returns once all nodes know the key, and so every earlier change. AUTH isn't charged."""
         key = self.nodes.administer(f"POST /projects/{project}/keys", {"name": "k", "scopes": ["read", "write", "admin"]} | fields)["key"]
-        eventually(lambda: all(self.pipeline(node, f"AUTH {key}") == ["+OK"] for node in NODES))
+        self.nodes.catch_up("access")
+        self.assertEqual([self.pipeline(node, f"AUTH {key}") for node in NODES], [["+OK"]] * 3)
         return str(key)
 
     def project(self, name: str, quota: Document | None = None, **settings: object) -> str:
@@ -149,7 +150,8 @@ class ClusterLimits(unittest.TestCase):
         self.assertTrue(all(b"entries" in stream.read() for stream in streams))
         self.assertEqual(self.statuses(3, lambda node: self.request(node, ann, TOP)), {403: 3})
         moderator.ask("DELETE /v1/blocked/ann")
-        eventually(lambda: all(self.request(node, ann, TOP).status == 200 for node in NODES))
+        self.nodes.catch_up("access")
+        self.assertEqual([self.request(node, ann, TOP).status for node in NODES], [200] * 3)
 
     def test_a_ticket_works_once(self) -> None:
         ticket = json.load(self.request(2, self.project("tickets"), "/v1/live/tickets", {}))["ticket"]
@@ -190,4 +192,5 @@ class ClusterLimits(unittest.TestCase):
         def is_refused(name: str) -> bool:
             return "at most 50 entries" in self.pipeline(2, f"AUTH {key}", f"ZADD {name} 1 ann", f"DEL {name}")[1]
 
+        # Polls, to show that nodes count and share their usage by themselves.
         eventually(lambda: all(is_refused(f"set-{number}") for number in range(16)))

@@ -5,7 +5,6 @@ from typing import Any
 from laureld import Document
 from restartable import NodeTest
 from stage import SUM
-from waiting import eventually
 
 DAYS: Document = {"now": "2031-03-03T12:00:00Z", "windows": [{"name": "day", "every": "day"}]}
 FIRST_DAY: dict[str, Any] = {"window": "day", "season": "2031-03-03"}
@@ -16,9 +15,11 @@ class Replays(NodeTest):
         started = self.node.on(board, "POST /replays", patch)
         self.assertIn("id", started)
         path = f"/replays/{started['id']}"
-        eventually(lambda: self.node.on(board, f"GET {path}")["state"] == "ready")
+        self.node.catch_up("feed", "replays")
+        self.assertEqual(self.node.on(board, f"GET {path}")["state"], "ready")
         self.assertNotIn("code", self.node.on(board, f"POST {path}/adopt"))
-        eventually(lambda: self.node.on(board, f"GET {path}")["state"] == "adopted")
+        self.node.catch_up("feed", "replays")
+        self.assertEqual(self.node.on(board, f"GET {path}")["state"], "adopted")
 
     def test_a_change_of_group_during_grace_leaves_the_ended_season_alone(self) -> None:
         self.create("merge", now=DAYS["now"], windows=[{"name": "day", "every": "day", "grace": 7200}], **SUM, dimensions=["clan"],
@@ -90,11 +91,10 @@ class Replays(NodeTest):
 
 class Contests(NodeTest):
     def events(self, board: str, kind: str, count: int) -> list[Document]:
-        def found() -> list[Document]:
-            events = self.node.ask("GET", f"/v1/events?leaderboard={board}&type={kind}")["events"]
-            return [event["data"] for event in events] if len(events) >= count else []
-
-        return list(eventually(found))
+        self.node.catch_up("feed")
+        events = self.node.ask("GET", f"/v1/events?leaderboard={board}&type={kind}")["events"]
+        self.assertGreaterEqual(len(events), count)
+        return [event["data"] for event in events]
 
     def test_claims_memberships_and_builds_are_events(self) -> None:
         self.create("told", **DAYS, dimensions=["clan"], groups=[{"dimension": "clan"}],

@@ -7,7 +7,7 @@ import subprocess
 
 from fixtures.redis_moves import DEADLINE, PASSWORD, VALKEY, Move, contents, state
 from laureld import PROGRAMS
-from waiting import PATIENCE, eventually
+from waiting import PATIENCE
 
 HOUR_MILLISECONDS = 3_600_000
 
@@ -159,7 +159,7 @@ class Copying(Move):
         self.assertRegex(self.copy("--dry-run").stderr,
                          r"^.*NOSCRIPT.*\n.*subscribers.*\n.*keyspace notifications.*\n.*: CLIENT TRACKING, CONFIG SET.\n$")
         self.administer("PUT", "/tenants/default/scripts", {"allowed": False})
-        eventually(lambda: "has run scripts, but" in self.copy("--dry-run").stderr)
+        self.assertIn("has run scripts, but", self.copy("--dry-run").stderr)
 
     def test_an_adopted_set_is_copied_both_ways_with_its_banned_members(self) -> None:
         self.fill(b"")

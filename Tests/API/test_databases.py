@@ -35,6 +35,7 @@ class Databases(SessionTest):
         client = self.connect()
         client.run("SET kept 1;SELECT 2;SET kept 1;SET brief 1 PX 1;ZADD short 1 a;PEXPIRE short 1;SELECT 1")
         client.ask("MSET", *map(str, range(10_000)))
+        # Polls, to show that keys expire by themselves.
         eventually(lambda: keyspace(client) == {0: 1, 1: 5000, 2: 1})
         self.assertEqual(client(f"SCAN {2**64 - 1}"), ["0", []])
         self.assertEqual((client("FLUSHDB"), keyspace(client)), ("OK", {0: 1, 2: 1}))
@@ -52,9 +53,11 @@ class Databases(SessionTest):
         self.enter_project("~redis", entries=2)
         client = self.connect()
         self.assertEqual(client.run("ZADD a 1 ann;SELECT 9;ZADD a 1 ann;SELECT 5"), [1, "OK", 1, "OK"])
-        eventually(lambda: "LIMIT" in str(client.run("ZADD a 1 ann;DEL a")))
+        self.servers.catch_up("meters")
+        self.assertIn("LIMIT", str(client.run("ZADD a 1 ann;DEL a")))
         client.run("SELECT 9;FLUSHDB;SELECT 5")
-        eventually(lambda: client("ZADD a 1 ann") == 1)
+        self.servers.catch_up("meters")
+        self.assertEqual(client("ZADD a 1 ann"), 1)
 
     def test_http_lists_database_0_and_erases_from_all(self) -> None:
         client = self.connect()

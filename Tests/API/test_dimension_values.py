@@ -39,6 +39,7 @@ class DimensionValues(Stage):
         self.send(dimensions={"clan": "owls"})
         self.ask("POST", "/v1/leaderboards/race/seasons/end?window=year")
         path = "/v1/leaderboards/race/seasons?window=year"
+        # Polls, to show that seasons close by themselves.
         closed = eventually(lambda: [each["season"] for each in self.ask("GET", path)["seasons"] if each["final"]])
         self.send(dimensions={"clan": "bats"})
         self.invent("clan", 300)

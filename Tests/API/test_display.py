@@ -31,7 +31,8 @@ class Formats(DisplayTest):
         self.do("POST", "/v1/leaderboards", {"id": "two", "columns": [{"name": "laps", "unit": "laps"}, LAP | {"name": "time"}]})
         self.do("POST", "/v1/scores/update", {"leaderboard": "two", "user": "bob", "scores": [7, 83456]})
         self.assertEqual(self.do("GET", "/v1/leaderboards/two/rank/bob")["display"], "7 laps · 1:23.456")
-        eventually(lambda: "7 laps · 1:23.456First score" in self.words(f"{HOME}/player?user=bob"))
+        self.node.catch_up("feed")
+        self.assertIn("7 laps · 1:23.456First score", self.words(f"{HOME}/player?user=bob"))
         bad: list[dict[str, object]] = [{"title": text} for text in ("", " ", "x" * 101, "a\nb", "a\u202eb", 5)]
         bad += [{"columns": [{"format": "time"}]}, {"columns": [{"unit": "m" * 17}]}]
         for fields in bad:
@@ -128,7 +129,8 @@ class Pages(DisplayTest):
     def test_a_guest_and_their_login_have_one_page(self) -> None:
         self.do("PATCH", "/admin/v1/projects/default/settings", SIGN_IN)
         self.key = self.laurel("keys", "publishable").stdout.strip()
-        eventually(lambda: "entries" in self.ask("GET", f"{BOARD}/top"))
+        self.node.catch_up("access")
+        self.assertIn("entries", self.ask("GET", f"{BOARD}/top"))
         guest = self.do("POST", "/v1/sessions", {})
         self.key = guest["token"]
         self.do("POST", f"/v1/players/{guest['user']}/links", {"id_token": id_token("kim", "default")})
@@ -150,4 +152,4 @@ class Pages(DisplayTest):
         eventually(lambda: f"{MONA} leads" in self.words(PAGE))
         self.assertEqual(self.post(f"{HOME}/names", {"unique": "on", "blocked": " rude \r\n\r\n*vile*\r\nrude"}), 303)
         self.assertIn("unique, and 2 words are blocked", self.words(f"{HOME}/names"))
-        eventually(lambda: self.ask("PUT", f"/v1/players/{ODD}", {"name": f"rude {uuid.uuid4().hex[:6]}"}).get("code") == "name_blocked")
+        self.assertEqual(self.ask("PUT", f"/v1/players/{ODD}", {"name": f"rude {uuid.uuid4().hex[:6]}"}).get("code"), "name_blocked")

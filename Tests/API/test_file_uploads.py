@@ -9,7 +9,6 @@ from fixtures.display import HOME, LAP
 from fixtures.import_files import CLEAN, RECORDS, REFUSED, ROWS, SHEET, workbook
 from fixtures.uploads import UploadTest
 from html_forms import link
-from waiting import eventually
 
 FOREIGN = "Spieler;Punkte;Datum\nZoë;1.234;01/02/2024 12:00".encode("cp1252")
 
@@ -82,10 +81,10 @@ class Uploads(UploadTest):
     def test_the_projects_settings_and_standing_apply(self) -> None:
         self.create(columns=[{"name": "lap", "format": "duration_s"}])
         self.do("PATCH", "/admin/v1/projects/default/settings", {"filter": {"mode": "block"}, "names": {"from_metadata": True}})
-        eventually(lambda: "request filter blocks it" in self.load("user,lap,name\n7,1:23.5,Ann\n<script>x</script>,1:00"))
+        self.assertIn("request filter blocks it", self.load("user,lap,name\n7,1:23.5,Ann\n<script>x</script>,1:00"))
         self.assertEqual((self.top(), self.do("GET", "/v1/players/7")["name"]), ([("7", 83.5)], "Ann"))
         self.do("POST", "/admin/v1/tenants/default/suspend")
-        eventually(lambda: "suspended, so it takes no scores" in self.load("user,lap\n8,1"))
+        self.assertIn("suspended, so it takes no scores", self.load("user,lap\n8,1"))
 
     def test_limits(self) -> None:
         self.create()

@@ -3,7 +3,6 @@
 from laureld import Document
 from restartable import NodeTest
 from stage import SUM
-from waiting import eventually
 
 RESULT = [("owls", 75), ("bees", 60)]
 
@@ -22,14 +21,17 @@ class FinalGroups(NodeTest):
 
     def replay(self, board: str, patch: Document) -> str:
         path = "/replays/" + self.node.on(board, "POST /replays", patch)["id"]
-        eventually(lambda: self.node.on(board, f"GET {path}")["state"] == "ready")
+        self.node.catch_up("feed", "replays")
+        self.assertEqual(self.node.on(board, f"GET {path}")["state"], "ready")
         self.assertNotIn("code", self.node.on(board, f"POST {path}/adopt"))
-        eventually(lambda: self.node.on(board, f"GET {path}")["state"] == "adopted")
+        self.node.catch_up("feed", "replays")
+        self.assertEqual(self.node.on(board, f"GET {path}")["state"], "adopted")
         return str(path)
 
     def undo(self, board: str, path: str) -> None:
         self.assertNotIn("code", self.node.on(board, f"POST {path}/undo"))
-        eventually(lambda: self.node.on(board, f"GET {path}")["state"] == "ready")
+        self.node.catch_up("feed", "replays")
+        self.assertEqual(self.node.on(board, f"GET {path}")["state"], "ready")
 
     def test_a_closed_season_keeps_its_rule(self) -> None:
         self.play("rule")
@@ -64,7 +66,8 @@ class FinalGroups(NodeTest):
         self.submit("struck", "struck-ann", 1, at="2031-03-03T23:00:00Z", dimensions={"clan": "bees"})
         self.submit("struck", "struck-ann", 9)
         self.node.on("struck", "POST /clock", seconds=7200)
-        (cheat,) = eventually(lambda: [each for each in self.node.on("struck", "GET /scores/struck-ann")["scores"] if each["score"] == 9])
+        self.node.catch_up("feed")
+        (cheat,) = [each for each in self.node.on("struck", "GET /scores/struck-ann")["scores"] if each["score"] == 9]
         path = self.replay("struck", {"without_users": ["struck-ann"]})
         self.assertNotIn("code", self.node.on("struck", f"PUT /strikes/{cheat['id']}"))
         self.undo("struck", path)

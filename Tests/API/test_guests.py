@@ -121,7 +121,8 @@ class Guests(GuestTest):
         for kind, session in sessions.items():
             self.link(session, kind)
             self.play(session, "banned", 999 if kind == "review" else 5)
-        eventually(lambda: len(self.events("leaderboard=banned&type=score.changed")) == 4)
+        self.node.catch_up("feed")
+        self.assertEqual(len(self.events("leaderboard=banned&type=score.changed")), 4)
         for kind, session in sessions.items():
             export = self.own(session, "GET /users/{}/export")
             self.assertEqual(re.findall(r'"(?:hidden|banned)": true', json.dumps(export)), [])
@@ -130,7 +131,8 @@ class Guests(GuestTest):
             self.assertEqual(self.own(session, "DELETE /users/{}?cursor=x")["code"], "invalid_cursor")
             self.assertEqual(self.own(session, "DELETE /users/{}"), {"leaderboards": 1, "next": None})
             self.assertEqual(self.own(session, "GET /leaderboards")["code"], "invalid_api_key", kind)
-        eventually(lambda: not self.events("leaderboard=banned&type=score.changed"))
+        self.node.catch_up("feed")
+        self.assertEqual(self.events("leaderboard=banned&type=score.changed"), [])
         for orderly in (False, True):
             self.node.restart(orderly=orderly)
             for kind, session in sessions.items():
@@ -160,7 +162,7 @@ class Guests(GuestTest):
         user = session["user"]
         score = {"leaderboard": "struck", "user": user, "score": 999, "at": f"{datetime.now(UTC):%FT%TZ}"}
         self.own(session, "POST /scores/update", score)
-        eventually(lambda: self.node.on("struck", f"GET /scores/{user}")["scores"])
+        self.node.catch_up("feed")
         [sent] = self.node.on("struck", f"GET /scores/{user}")["scores"]
         self.assertNotIn("code", self.node.on("struck", f"PUT /strikes/{sent['id']}"))
         self.own(session, "DELETE /users/{}")

@@ -114,6 +114,7 @@ package struct Bookkeeper: Service {
                 if !failed.isEmpty { isComplete = false }
             }
             guard isComplete else {
+                if share.isCoordinator { JobRound.leave("\(month)", "a tenant lacks its statement") }
                 next = month.next
                 continue
             }

@@ -167,11 +167,20 @@ class Standalone:
 
 class Cluster(Standalone):
     size = 3
+    known_pids: frozenset[int] = frozenset()
 
     def open(self) -> None:
         self.start_services()
         self.create_databases()
         self.start()
+
+    def catch_up(self, *only: str) -> None:
+        """The call covers the nodes that the first one knows, and a node can be ready before it is known."""
+        running = {process.pid for name, process in list(self.processes.items()) if name.startswith("node") and process.poll() is None}
+        if not running <= self.known_pids:
+            eventually(lambda: sum(node["state"] == "alive" for node in self.administer("GET /nodes")["items"]) >= len(running))
+            self.known_pids = frozenset(running)
+        super().catch_up(*only)
 
     def start_services(self) -> None:
         self.log, routes, self.gossip, self.links = (free_ports(3) for _ in range(4))

@@ -51,6 +51,8 @@ def swift_suites(build: Path, is_chosen: Choice) -> Iterator[Suite]:
     listing = SOURCE_LOCATION.sub("", subprocess.check_output([*program, "--list-tests"], text=True))
     # A test's time limit begins when it starts. If more ran at once, they would use it up waiting for the processor.
     environment = {"SWT_EXPERIMENTAL_MAXIMUM_PARALLELIZATION_WIDTH": "8", **os.environ}
+    # Swift Testing would unwind the stack at every throw, and the runner prints no backtrace.
+    environment.setdefault("SWT_SWIFT_ERROR_BACKTRACING_ENABLED", "0")
     for name, tests, is_whole in grouped(listing, is_chosen, r"LaureldTests\.(Real(Process|Clusters)/)?\w+|\w+"):
         pattern = re.escape(name) + "[./(]" if is_whole else "|".join(map(re.escape, tests))
         events = ["--event-stream-version", "6.3", "--event-stream-output-path"]

@@ -33,43 +33,44 @@ struct SwiftCode {
     }
 }
 
-/// Leaves line ends where they are and keeps a literal's quotes.
+/// Leaves line ends where they are and keeps a literal's quotes. Works on bytes, because characters are slow without optimization.
 private struct Stripper {
-    private let characters: [Character]
+    private let bytes: [UInt8]
     private var index = 0
-    private var output = ""
+    private var output: [UInt8] = []
 
-    init(_ source: String) { characters = Array(source) }
+    private let slash = UInt8(ascii: "/")
+    private let hash = UInt8(ascii: "#")
+    private let quote = UInt8(ascii: "\"")
+    private let backslash = UInt8(ascii: "\\")
+    private let newline = UInt8(ascii: "\n")
+
+    init(_ source: String) { bytes = Array(source.utf8) }
 
     mutating func run() -> String {
-        while index < characters.count {
-            let character = characters[index]
-            // Spares nearly all characters the comparisons below.
-            if character != "/", character != "#", character != "\"" {
-                output.append(character)
-                index += 1
-            } else if starts("//") {
-                skip { $0.isNewline }
-            } else if starts("/*") {
+        while index < bytes.count {
+            let byte = bytes[index]
+            if byte == slash, starts("//") {
+                while index < bytes.count, bytes[index] != newline { index += 1 }
+            } else if byte == slash, starts("/*") {
                 skipBlockComment()
-            } else if let hashes = stringStart() {
+            } else if byte == hash || byte == quote, let hashes = stringStart() {
                 skipString(hashes: hashes)
             } else {
-                output.append(character)
+                output.append(byte)
                 index += 1
             }
         }
-        return output
+        return String(decoding: output, as: UTF8.self)
     }
 
     private func starts(_ word: String, at offset: Int = 0) -> Bool {
-        let start = index + offset
-        guard start < characters.count, characters[start] == word.first else { return false }
-        return start + word.count <= characters.count && characters[start..<start + word.count].elementsEqual(word)
-    }
-
-    private mutating func skip(until isEnd: (Character) -> Bool) {
-        while index < characters.count, !isEnd(characters[index]) { index += 1 }
+        var place = index + offset
+        for byte in word.utf8 {
+            guard place < bytes.count, bytes[place] == byte else { return false }
+            place += 1
+        }
+        return true
     }
 
     private mutating func skipBlockComment() {
@@ -82,10 +83,10 @@ private struct Stripper {
                 depth -= 1
                 index += 2
             } else {
-                if characters[index].isNewline { output.append("\n") }
+                if bytes[index] == newline { output.append(newline) }
                 index += 1
             }
-        } while depth > 0 && index < characters.count
+        } while depth > 0 && index < bytes.count
     }
 
     /// How many hash signs stand before the quote, if a string literal begins here.
@@ -101,16 +102,16 @@ private struct Stripper {
         let quotes = isMultiline ? "\"\"\"" : "\""
         let end = quotes + String(repeating: "#", count: hashes)
         let escape = "\\" + String(repeating: "#", count: hashes)
-        output += "\""
+        output.append(quote)
         index += quotes.count
-        while index < characters.count, !starts(end) {
-            if starts(escape) { index += escape.count }
+        while index < bytes.count, bytes[index] != quote || !starts(end) {
+            if bytes[index] == backslash, starts(escape) { index += escape.count }
             // A literal that does not end on its line is none: a quote in a regex, say.
-            guard index < characters.count, isMultiline || !characters[index].isNewline else { return }
-            if characters[index].isNewline { output.append("\n") }
+            guard index < bytes.count, isMultiline || bytes[index] != newline else { return }
+            if bytes[index] == newline { output.append(newline) }
             index += 1
         }
-        output += "\""
+        output.append(quote)
         index += end.count
     }
 }

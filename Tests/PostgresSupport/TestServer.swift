@@ -29,15 +29,7 @@ package final class TestServer: Sendable {
         port = try freePort()
         let owner = Self.isRoot ? "postgres" : NSUserName()
         try Self.command(["chown", owner, directory])
-        try Self.verifier.write(toFile: "\(directory)/password", atomically: true, encoding: .utf8)
-        try Self.command(["chmod", "644", "\(directory)/password"])
-        // A language whose order is not that of bytes: nothing may depend on it.
-        try Self.command(
-            Self.asOwner + [
-                "\(Self.programs)/initdb", "--pgdata", data, "--username", Self.user, "--pwfile",
-                "\(directory)/password", "--auth", "scram-sha-256", "--encoding", "UTF8", "--locale", "C.UTF-8",
-                "--locale-provider", "icu", "--icu-locale", "en", "--no-sync",
-            ])
+        try makeData()
         try makeCertificate("server")
         try makeCertificate("stranger")
         try Self.command(["chown", owner, "\(directory)/server.key"])
@@ -54,6 +46,32 @@ package final class TestServer: Sendable {
     deinit { stop() }
 
     private var data: String { "\(directory)/data" }
+
+    /// Copying takes a fraction of initdb's time, so the suites of a run share its result.
+    private func makeData() throws {
+        guard let cache = ProcessInfo.processInfo.environment["TEST_CACHE"] else { return try initialize(data) }
+        let empty = "\(cache)/empty-postgres-icu"
+        let lock = open("\(empty).lock", O_CREAT | O_RDWR | O_CLOEXEC, 0o600)
+        guard lock >= 0 else { throw Failure("\(empty).lock can't be opened") }
+        defer { close(lock) }
+        while flock(lock, LOCK_EX) != 0, errno == EINTR {}
+        // A child that another test is starting may have the descriptor too.
+        defer { _ = flock(lock, LOCK_UN) }
+        if !FileManager.default.fileExists(atPath: empty) { try initialize(empty) }
+        try Self.command(["cp", "-aT", empty, data])
+    }
+
+    private func initialize(_ data: String) throws {
+        try Self.verifier.write(toFile: "\(directory)/password", atomically: true, encoding: .utf8)
+        try Self.command(["chmod", "644", "\(directory)/password"])
+        // A language whose order is not that of bytes: nothing may depend on it.
+        try Self.command(
+            Self.asOwner + [
+                "\(Self.programs)/initdb", "--pgdata", data, "--username", Self.user, "--pwfile",
+                "\(directory)/password", "--auth", "scram-sha-256", "--encoding", "UTF8", "--locale", "C.UTF-8",
+                "--locale-provider", "icu", "--icu-locale", "en", "--no-sync",
+            ])
+    }
 
     // MARK: Connecting
 
@@ -76,9 +94,9 @@ package final class TestServer: Sendable {
         try PostgresConfiguration(url: url(database: database))
     }
 
-    /// Makes an empty database.
-    package func makeDatabase() throws -> PostgresConfiguration {
-        let name = try makeNamedDatabase()
+    /// Makes an empty database, or a copy of `template`, to which nobody may be connected.
+    package func makeDatabase(copying template: PostgresConfiguration? = nil) throws -> PostgresConfiguration {
+        let name = try makeNamedDatabase(copying: template?.parameters["dbname"])
         var configuration = try self.configuration(database: name)
         // A machine that is busy with other tests is no outage.
         configuration.waitMax = .seconds(60)
@@ -92,10 +110,10 @@ package final class TestServer: Sendable {
         url(database: try makeNamedDatabase())
     }
 
-    private func makeNamedDatabase() throws -> String {
+    private func makeNamedDatabase(copying template: String? = nil) throws -> String {
         let name = "d" + UUID().uuidString.lowercased().replacing("-", with: "")
         let connection = try PostgresConnection(try configuration(database: "postgres"))
-        try connection.define("CREATE DATABASE \(name) TEMPLATE template0 STRATEGY FILE_COPY")
+        try connection.define("CREATE DATABASE \(name) TEMPLATE \(template ?? "template0") STRATEGY FILE_COPY")
         return name
     }
 
@@ -118,6 +136,8 @@ package final class TestServer: Sendable {
                 "-c", "ssl_cert_file=\(directory)/server.crt", "-c", "ssl_key_file=\(directory)/server.key",
                 // Processes are killed here, machines are not.
                 "-c", "fsync=off", "-c", "full_page_writes=off", "-c", "max_connections=500",
+                // It would start a process for each database that a test has left behind.
+                "-c", "autovacuum=off",
             ]
         // Its user may have no access to the clone, as in root's home.
         let server = try ChildProcess(arguments, directory: "/", lastSignal: SIGQUIT)

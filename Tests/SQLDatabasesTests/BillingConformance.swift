@@ -14,7 +14,7 @@ struct BillingConformance {
 
     private func with(_ engine: Engine?, _ body: (any BillingStore, any ControlStore) async throws -> Void) async throws
     {
-        let place = try await engine?.place()
+        let place = try await engine?.placeForStore()
         let control: any ControlStore = try await place?.open() ?? InMemoryControlStore()
         try await body(control as? any BillingStore ?? InMemoryBillingStore(beside: control), control)
         await control.close()

@@ -14,7 +14,7 @@ struct ConformanceTests {
 
     @Test(arguments: ControlStoreConformance.checks)
     func `A store in Postgres keeps the promises`(_ check: ControlStoreConformance.Check) async throws {
-        try await check.run(on: try await Engine.postgres.place())
+        try await check.run(on: try await Engine.postgres.placeForStore())
     }
 
     @Test func `A store reaches Postgres by its socket`() async throws {

@@ -10,6 +10,13 @@ import Testing
 @testable import SQLDatabases
 
 struct HistoryTests {
+    /// Empty tables are cheaper to copy than to create.
+    private static let migrated = Task {
+        let template = try await TestServer.shared.value.makeDatabase()
+        try await SQLHistory.postgres(template).close()
+        return template
+    }
+
     @Test(arguments: HistoryConformance.checks)
     func `A history in SQLite keeps the promises`(_ check: HistoryConformance.Check) async throws {
         try await TemporaryDirectory.with { directory in
@@ -21,7 +28,8 @@ struct HistoryTests {
 
     @Test(arguments: HistoryConformance.checks)
     func `A history in Postgres keeps the promises`(_ check: HistoryConformance.Check) async throws {
-        let history = try await SQLHistory.postgres(try await TestServer.shared.value.makeDatabase())
+        let database = try await TestServer.shared.value.makeDatabase(copying: Self.migrated.value)
+        let history = try await SQLHistory.postgres(database)
         try await check.run(on: history)
         await history.close()
     }

@@ -28,7 +28,7 @@ struct AccountFixture: Sendable {
     }
 
     static func with(_ engine: Engine = .sqlite, _ body: (AccountFixture) async throws -> Void) async throws {
-        let place = try await engine.place()
+        let place = try await engine.placeForStore()
         var fixture = AccountFixture(store: try #require(try await place.open() as? SQLControlStore), world: World())
         let note = AuditNote(actor: "test", action: "plan.create", target: "free", tenant: nil)
         try await fixture.store.commit([.insert(.plan(.free))], note, at: fixture.accounts.now)

@@ -21,6 +21,18 @@ enum Engine: String, CaseIterable, CustomTestStringConvertible {
         case .postgres: .postgres(try await TestServer.shared.value.makeDatabase())
         }
     }
+
+    /// The same, but in Postgres with a control store's empty tables, which are cheaper to copy than to create.
+    func placeForStore() async throws -> SQLPlace {
+        guard self == .postgres else { return try await place() }
+        return .postgres(try await TestServer.shared.value.makeDatabase(copying: Self.migrated.value))
+    }
+
+    private static let migrated = Task {
+        let template = try await TestServer.shared.value.makeDatabase()
+        try await SQLControlStore.postgres(template).close()
+        return template
+    }
 }
 
 /// A database that exists as long as the test needs it.

@@ -1979,7 +1979,7 @@ components:
     query_to: {name: to, in: query, description: "The time to set, in the years 1970 to 2099.", schema: {type: string, format: date-time}}
     query_seconds: {name: seconds, in: query, description: "The number of seconds to advance, applied after `to`.", schema: {type: integer, minimum: 0, maximum: 1000000000}}
     query_players: {name: players, in: query, description: The number of players to generate., schema: {type: integer, minimum: 1, maximum: 100000, default: 100}}
-    query_wait: {name: wait, in: query, description: "Wait up to this many seconds until the project's seasons, verifiers, events and webhooks have caught up. Otherwise the response is `not_caught_up`, and the clock stays set.", schema: {type: integer, minimum: 1, maximum: 60}}
+    query_wait: {name: wait, in: query, description: "Wait up to this many seconds until the project's seasons, verifiers, events and webhooks have caught up. Otherwise the response is `not_caught_up`, which says whether the clock was set.", schema: {type: integer, minimum: 1, maximum: 60}}
     query_seed: {name: seed, in: query, description: The random seed. The same seed produces the same scores., schema: {type: integer, minimum: 0, default: 1}}
     IdempotencyKey: {name: Idempotency-Key, in: header, description: "A unique key that makes the request safe to retry: it is applied only once.", schema: {type: string, minLength: 1, maxLength: 128, pattern: "^[!-~]+$"}}
     IdempotencyAge: {name: Idempotency-Age, in: header, description: "On a retry, the number of seconds since the first attempt. The score is rejected if it might be counted twice.", schema: {type: integer, minimum: 0, maximum: 4294967295}}

@@ -113,7 +113,7 @@ class OneNode(CatchingUpTest):
         self.open_project("runs")
         url = f"http://127.0.0.1:{self.verifier.server_port}/verify"
         self.do("runs", "POST /v1/leaderboards", {"id": "glide", "runs": {"verify": {"by": "server", "top": 1}}, **WEEKLY})
-        # Each rejection moves the next unverified entry up.
+        # A week is longer than runs may wait, so the verifier must get them before the clock moves.
         self.verifier.responses = dict.fromkeys(("ann", "bob", "cid"), (200, '{"verdict":"reject"}'))
         for user, score in (("ann", 9), ("bob", 8), ("cid", 7), ("dan", 6)):
             ticket = self.do("runs", "POST /v1/leaderboards/glide/runs", {"user": user})["ticket"]
@@ -122,6 +122,20 @@ class OneNode(CatchingUpTest):
         self.do("runs", f"POST /v1/leaderboards/glide/{NEXT_WEEK}")
         self.assertEqual([entry["user"] for entry in self.do("runs", "GET /v1/leaderboards/glide/top")["entries"]], ["dan"])
         self.assertEqual(len(self.received("runs", "season.closed")), 1)
+
+    def test_a_hanging_verifier_keeps_the_clock_as_it_is(self) -> None:
+        self.open_project("silent")
+        self.verifier.responses["ann"] = None
+        self.addCleanup(self.verifier.closing.set)
+        url = f"http://127.0.0.1:{self.verifier.server_port}/verify"
+        endpoint = self.servers.administer("POST /projects/silent/endpoints", {"url": url, "types": ["run.pending"]})["id"]
+        self.addCleanup(self.servers.administer, f"DELETE /projects/silent/endpoints/{endpoint}")
+        self.do("silent", "POST /v1/leaderboards", {"id": "glide", "runs": {"verify": {"by": "server"}}})
+        ticket = self.do("silent", "POST /v1/leaderboards/glide/runs", {"user": "ann"})["ticket"]
+        self.do("silent", "POST /v1/scores/update", {"leaderboard": "glide", "user": "ann", "score": 1, "run": ticket})
+        problem = self.ask("silent", "POST /v1/leaderboards/glide/clock?to=2031-03-03T12:00:00Z&wait=1")
+        self.assertEqual(problem["detail"], "After 1 s, runs hasn't caught up. The clock is unchanged: repeat the request.")
+        self.assertNotIn("2031-", self.do("silent", "GET /v1/leaderboards/glide/clock")["now"])
 
     def test_a_hanging_webhook_is_named_and_delays_only_its_own_project(self) -> None:
         self.open_project("stuck", hook="held")
@@ -192,7 +206,8 @@ class OneNode(CatchingUpTest):
         self.assertIn("deliveries hasn't caught up", failed.stderr)
         self.assertEqual(laurel("catch-up", "--only", "feed", *access).stdout, "Caught up: feed.\n")
         self.receiver.released.set()
-        game = ["--http", f"127.0.0.1:{self.servers.ports[0]}", "--key", self.keys["command"]]
+        (key := self.servers.folder / "command.key").write_text(self.keys["command"])
+        game = ["--http", f"127.0.0.1:{self.servers.ports[0]}", "--key", f"@{key}"]
         self.assertEqual(laurel("clock", "race", "--advance", "7d", "--wait", "60", *game).returncode, 0)
         self.assertEqual(len(self.received("held", "season.closed")), 1)
 
@@ -213,7 +228,7 @@ class ThreeNodes(CatchingUpTest):
         self.assertEqual(len(self.owners()), 3)
         self.open_project("all")
         self.check_all_work("all")
-        self.servers.operate("nodes", "drain", "node-1", "--yes")
+        self.servers.operate("nodes", "drain", "node-1", "--no-wait")
         self.servers.catch_up("access", "placement")
         self.assertEqual(len(self.owners()), 2)
         self.open_project("failover")

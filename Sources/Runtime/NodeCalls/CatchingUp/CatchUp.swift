@@ -21,9 +21,11 @@ package struct CatchUp: PeerHandler {
 
     private struct Question: FieldCoded {
         var project: String
-        var seconds: Int
+        var isBeforeChange: Bool
+        var milliseconds: Int
 
-        static let layout = ByteLayout(Self.init, .text(\.project), .count(\.seconds, atMost: 3600))
+        static let layout = ByteLayout(
+            Self.init, .text(\.project), .flag(\.isBeforeChange), .count(\.milliseconds, atMost: 3_600_000))
     }
 
     /// The callers of one project that may wait on one node.
@@ -50,28 +52,35 @@ package struct CatchUp: PeerHandler {
         try await take(CatchUpStep.ofOperator.filter { kinds.contains($0.kind) }, for: nil, within: time)
     }
 
-    /// Changes a leaderboard, and then waits for its project's work without starting any. Throws `NotCaughtUp` after the
-    /// change, and `ServiceError.overloaded` before it.
+    /// Moves a leaderboard's clock, and then waits for its project's work without starting any. Throws `NotCaughtUp`
+    /// before or after the change, and `ServiceError.overloaded` before it.
     package func wait<Value>(
         for key: LeaderboardKey, seconds: Int, after change: () async throws -> Value
     ) async throws -> Value {
         try waits.begin(key.project)
         defer { waits.end(key.project) }
+        let deadline = ContinuousClock.now + .seconds(seconds)
+        try await wait(for: key, isBeforeChange: true, until: deadline)
         let value = try await change()
-        guard let (region, links) = homes(key) else {
-            try await take(CatchUpStep.ofProject, for: key.project, within: .seconds(seconds))
-            return value
-        }
+        try await wait(for: key, isBeforeChange: false, until: deadline)
+        return value
+    }
+
+    private func wait(for key: LeaderboardKey, isBeforeChange: Bool, until deadline: ContinuousClock.Instant)
+        async throws(NotCaughtUp)
+    {
+        let left = max(deadline - .now, .zero)
+        let question = Question(
+            project: key.project, isBeforeChange: isBeforeChange, milliseconds: Int(left / .milliseconds(1)))
+        guard let (region, links) = homes(key) else { return try await take(question) }
         let answer: PeerList<NotCaughtUp>
         do throws(ServiceError) {
-            let request = Question(project: key.project, seconds: seconds).encoded
             answer = try decodeAnswer(
-                await links.call(Self.operation, request, to: region, within: .seconds(seconds + 2)))
+                await links.call(Self.operation, question.encoded, to: region, within: left + .seconds(2)))
         } catch {
             throw NotCaughtUp(kind: .placement, pending: ["region \(region): \(error.text)"])
         }
         if let failure = answer.elements.first { throw failure }
-        return value
     }
 
     /// The same wait, for another region's caller.
@@ -81,12 +90,17 @@ package struct CatchUp: PeerHandler {
             try waits.begin(question.project)
             defer { waits.end(question.project) }
             do throws(NotCaughtUp) {
-                try await take(CatchUpStep.ofProject, for: question.project, within: .seconds(question.seconds))
+                try await take(question)
                 return PeerList([])
             } catch {
                 return PeerList([error])
             }
         }
+    }
+
+    private func take(_ question: Question) async throws(NotCaughtUp) {
+        let steps = question.isBeforeChange ? CatchUpStep.beforeClock : CatchUpStep.afterClock
+        try await take(steps, for: question.project, within: .milliseconds(question.milliseconds))
     }
 
     private func take(_ steps: [CatchUpStep], for project: String?, within time: Duration) async throws(NotCaughtUp) {

@@ -33,8 +33,10 @@ package enum CatchUpStep: String, Sendable {
         .deliveries, .counting, .reading, .limiting, .deliveries, .checkpoints,
     ]
 
-    /// What a test clock sets off.
-    static let ofProject: [CatchUpStep] = [.access, .dueWork, .runs, .feed, .deliveries]
+    /// A jump of a test clock would let pending runs expire that a verifier is about to get.
+    static let beforeClock: [CatchUpStep] = [.access, .runs]
+    /// What the jump sets off.
+    static let afterClock: [CatchUpStep] = [.dueWork, .runs, .feed, .deliveries]
 
     var kind: JobKind {
         switch self {

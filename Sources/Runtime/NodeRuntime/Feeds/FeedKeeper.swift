@@ -80,9 +80,9 @@ final class FeedKeeper: Sendable {
                     if reading.problem == nil { caughtUp.withLock { $0 = begun } }
                     let hasMore = try await reading.drainBacklogs()
                     note(reading.problem ?? reading.drain.problem)
-                    round.take()?.end(leaving: reading.pending)
                     backoff.reset()
                     if exchange(&isFirst, with: false) { await bookmarks.removeFile() }
+                    round.take()?.end(leaving: reading.pending)
                     let rest = begun + Self.pause - environment.clock.uptime()
                     if !hasMore, rest > .zero { try? await rounds.pause(for: rest, on: clock) }
                     // The places have moved, so the reading starts again.

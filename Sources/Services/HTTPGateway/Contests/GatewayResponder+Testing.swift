@@ -33,23 +33,22 @@ extension GatewayResponder {
         }
         let seconds = try query.integer(.seconds, in: 0...1_000_000_000) ?? 0
         let wait = try query.integer(.wait, in: 1...60)
-        func change() async throws -> Positioned<Timestamp> {
-            try await actions.setClock(of: match.leaderboardID(), to: start, advancedBy: seconds, by: inquiry.principal)
+        var isSet = false
+        func change() async throws -> Response {
+            let set = try await actions.setClock(
+                of: match.leaderboardID(), to: start, advancedBy: seconds, by: inquiry.principal)
+            isSet = true
+            return answer(at: set.position) { $0.member("now", set.value) }
         }
-        let set: Positioned<Timestamp>
-        if let wait, let catchUp = configuration.catchUp {
-            do {
-                set = try await catchUp.wait(for: inquiry.key(match), seconds: wait, after: change)
-            } catch let error as NotCaughtUp {
-                throw Problem(
-                    .notCaughtUp,
-                    "The clock is set, but \(error.kind.rawValue) hasn't caught up after \(wait) s. "
-                        + "To keep waiting, repeat the request without to and seconds.")
-            }
-        } else {
-            set = try await change()
+        guard let wait, let catchUp = configuration.catchUp else { return try await change() }
+        do {
+            return try await catchUp.wait(for: inquiry.key(match), seconds: wait, after: change)
+        } catch let error as NotCaughtUp {
+            let advice =
+                isSet
+                ? "The clock is set: to keep waiting, send only wait." : "The clock is unchanged: repeat the request."
+            throw Problem(.notCaughtUp, "After \(wait) s, \(error.kind.rawValue) hasn't caught up. \(advice)")
         }
-        return answer(at: set.position) { $0.member("now", set.value) }
     }
 
     func fill(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {

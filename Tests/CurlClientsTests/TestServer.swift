@@ -18,7 +18,8 @@ final class TestServer: Sendable {
         let files = try HeldDirectory()
         if security != .plain { try makeCertificates(in: files.path) }
         let process = try ChildProcess(
-            ["/usr/bin/python3", "-u", "-c", Self.program, security.rawValue], directory: files.path)
+            ["/usr/bin/python3", "-u", "-c", Self.program, security.rawValue, "\(try freePort())"],
+            directory: files.path)
         port = String(try #require(process.output.line(containing: "port ")?.split(separator: " ").last))
         self.files = files
         self.security = security
@@ -122,7 +123,7 @@ final class TestServer: Sendable {
             tls = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH, cafile="ca.crt")
             tls.load_cert_chain("server.crt", "server.key")
             tls.verify_mode = ssl.CERT_REQUIRED if sys.argv[1] == "mutual" else ssl.CERT_NONE
-        first = socket.create_server(("127.0.0.1", 0), backlog=1024)
+        first = socket.create_server(("127.0.0.1", int(sys.argv[2])), backlog=1024)
         port = first.getsockname()[1]
         threading.Thread(target=accept, args=[socket.create_server(("127.0.0.2", port))]).start()
         refusing = socket.socket()

@@ -177,7 +177,7 @@ class Cluster(Standalone):
     def catch_up(self, *only: str) -> None:
         """The call covers the nodes that the first one knows, and a node can be ready before it is known."""
         running = {process.pid for name, process in list(self.processes.items()) if name.startswith("node") and process.poll() is None}
-        if not running <= self.known_pids:
+        if len(running) > 1 and not running <= self.known_pids:
             eventually(lambda: sum(node["state"] == "alive" for node in self.administer("GET /nodes")["items"]) >= len(running))
             self.known_pids = frozenset(running)
         super().catch_up(*only)

@@ -1,10 +1,10 @@
-"""A minimal keep-alive HTTP client. `http.client` costs more per request than the server and the model together."""
+"""A minimal keep-alive client for the JSON APIs."""
 
 import json
 import re
-import socket
 import time
 
+from http_messages import Connection
 from laureld import Document
 from waiting import PATIENCE
 
@@ -16,15 +16,10 @@ class Lines(str):
     """A body in NDJSON."""
 
 
-class Client:
+class Client(Connection):
     def __init__(self, port: int, key: str) -> None:
-        self.key = key
-        self.socket = socket.create_connection(("127.0.0.1", port), PATIENCE)
-        self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-        self.buffer, self.retries = b"", 0
-
-    def close(self) -> None:
-        self.socket.close()
+        super().__init__(port)
+        self.key, self.retries = key, 0
 
     def ask(self, request: str, body: object = None, *, key: str | None = None, once: str | None = None) -> Document:
         """`request` is a method and a path, and `once` the idempotency key. Retries the errors that promise that nothing happened."""
@@ -69,23 +64,3 @@ class Client:
     def parse(self, text: str) -> Document:
         document: Document = json.loads(text)
         return document
-
-    def take_chunk(self) -> bytes:
-        return self.take(int(self.take_until(b"\r\n"), 16) + 2)[:-2]
-
-    def take_until(self, separator: bytes) -> bytes:
-        while separator not in self.buffer:
-            self.fill()
-        taken, _, self.buffer = self.buffer.partition(separator)
-        return taken
-
-    def take(self, count: int) -> bytes:
-        while len(self.buffer) < count:
-            self.fill()
-        taken, self.buffer = self.buffer[:count], self.buffer[count:]
-        return taken
-
-    def fill(self) -> None:
-        if not (data := self.socket.recv(65536)):
-            raise ConnectionError("the server closed the connection")
-        self.buffer += data

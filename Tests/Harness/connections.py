@@ -1,14 +1,12 @@
 """Persistent HTTP and Redis connections. A request that gets no response in time fails the test."""
 
-import itertools
 import json
 import select
 import socket
 from dataclasses import dataclass
 from typing import Any
 
-from client import Client
-from http_messages import Request
+from http_messages import EVENT_STREAM, Connection, Request
 from waiting import PATIENCE
 
 
@@ -38,11 +36,9 @@ def bearer(credential: str) -> dict[str, str]:
 
 
 class HTTPClient:
-    """Uses `Client`'s connection, since `http.client` costs more per request than the node."""
-
     def __init__(self, port: int, patience: float = PATIENCE) -> None:
         self.port, self.patience = port, patience
-        self.connection: Client | None = None
+        self.connection: Connection | None = None
 
     def close(self) -> None:
         if self.connection:
@@ -53,37 +49,16 @@ class HTTPClient:
         # The node closes idle connections.
         if self.connection and select.select([self.connection.socket], [], [], 0)[0]:
             self.close()
-        body, fields = request.body or b"", {"Host": f"127.0.0.1:{self.port}"} | request.headers | headers
-        if request.body is not None or request.method in ("POST", "PUT", "PATCH"):
-            fields.setdefault("Content-Length", str(len(body)))
-        lines = [f"{request.method} {request.target or '/'} HTTP/1.1", *map(": ".join, fields.items()), "\r\n"]
-        data = "\r\n".join(lines).encode("latin-1") + body
+        data = request.encoded(self.port, headers)
         try:
-            if not self.connection:
-                self.connection = Client(self.port, "")
-                self.connection.socket.settimeout(self.patience)
-            self.connection.socket.sendall(data)
-            return self.receive(self.connection, request.method)
+            connection = self.connection = self.connection or Connection(self.port, self.patience)
+            connection.socket.sendall(data)
+            status, fields = connection.take_head()
+            body = connection.take_body(request.method, status, fields)
         except (OSError, ValueError) as error:
             self.close()
             raise NoResponseError(f"No response ({error!r}) to {request!s:.1000}") from None
-
-    def receive(self, connection: Client, method: str) -> Response:
-        first, *lines = connection.take_until(b"\r\n\r\n").decode("latin-1").split("\r\n")
-        status = int(first.removeprefix("HTTP/1.1 ")[:3])
-        fields = {name.lower(): value.strip() for name, value in (line.split(":", 1) for line in lines)}
-        is_endless = fields.get("content-type", "").startswith("text/event-stream")
-        if method == "HEAD" or status in (204, 304):
-            body = b""
-        elif "content-length" in fields:
-            body = connection.take(int(fields["content-length"]))
-        elif fields.get("transfer-encoding") == "chunked":
-            body = connection.take_chunk() if is_endless else b"".join(iter(connection.take_chunk, b""))
-        else:
-            # The body ends with the connection.
-            parts = filter(None, itertools.chain([connection.buffer], iter(lambda: connection.socket.recv(65536), b"")))
-            body = next(parts, b"") if is_endless else b"".join(parts)
-        if is_endless or fields.get("connection", "").lower() == "close":
+        if fields.get("content-type", "").startswith(EVENT_STREAM) or fields.get("connection", "").lower() == "close":
             self.close()
         return Response(status, fields, body.decode(errors="replace"))
 

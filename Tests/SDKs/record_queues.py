@@ -14,7 +14,10 @@ AT = 1_700_000_000_123
 
 
 def record(stage: Stage, client: str) -> dict[str, str]:
-    """One score whose answer was lost, and three that were never sent. The last has the device's time and an attachment."""
+    """One score whose answer was lost, and four that were never sent.
+
+    The third of them has the device's time and an attachment. The last is a run on a level, with a placeholder for its ticket.
+    """
     store = stage.folder / client
     store.mkdir()
     stage.create("race", SUM)
@@ -26,6 +29,7 @@ def record(stage: Stage, client: str) -> dict[str, str]:
         driver.call("enqueue", user="änn", score="5", at=AT)
         driver.call("enqueue", user="änn", score="7", at=AT, metadata={"car": "rød"}, build="1.0")
         driver.call("enqueue", board="best", user="cy", score="1", attachment="Z2hvc3Q=")
+        driver.call("enqueue", board="laps", user="dee", score="9", at=AT, dimensions={"track": "alps"}, run="TICKET")
         driver.end()
     return {file.name: file.read_bytes().decode() for file in sorted(store.iterdir())}
 

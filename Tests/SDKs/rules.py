@@ -189,7 +189,8 @@ class Rules(Results):
             notes.write_text(json.dumps({board: since - hours * 3_600_000 for board, since in json.loads(notes.read_text()).items()}))
         for record in self.store.glob("0*"):
             sent_at, body = record.read_text().split("\n")
-            record.write_text(f"{int(sent_at) and int(sent_at) - hours * 3_600_000}\n{body}")
+            if int(sent_at):
+                record.write_text(f"{int(sent_at) - hours * 3_600_000}\n{body}")
 
     def test_the_queue_of_an_earlier_release_is_drained(self) -> None:
         recordings = sorted(REPOSITORY.glob("Tests/Golden/*/queues.json"))
@@ -205,14 +206,21 @@ class Rules(Results):
             self.age_records(24 * 365)
             # Queues of a418e0b5 had neither attachments nor the device's time.
             attached = {} if recording.parent.name == "a418e0b5" else {"cy": 1}
+            runners = {} if recording.parent.name in ("a418e0b5", "0976356f") else {"dee": 9}
+            self.create("laps", {"dimensions": [{"name": "track", "of": "run"}], "runs": {}})
+            run_on_alps = {"user": "dee", "dimensions": {"track": "alps"}}
+            self.proxy.names["TICKET"] = self.ask("POST", "/v1/leaderboards/laps/runs", run_on_alps)["ticket"]
             with Driver(self.client, options) as driver:
                 self.assertEqual(driver.call("flush")["count"], 0)
-                self.assertEqual([event["event"] for event in driver.events], [f"sent {user}" for user in ("bob", "änn", "änn", *attached)])
+                users = ["bob", "änn", "änn", *attached, *runners]
+                self.assertEqual([event["event"] for event in driver.events], [f"sent {user}" for user in users])
                 for user in attached:
                     self.assertEqual(driver.call("attachment", board="best", user=user)["attachment"], "Z2hvc3Q=")
             self.assertEqual([self.scores("best"), self.scores("race")], [{"bob": 1.5, **attached}, {"änn": 12}])
             entry = self.ask("GET", "/v1/leaderboards/race/top?metadata=true")["entries"][0]
             self.assertEqual((entry["metadata"], entry["updated_at"]), ({"car": "rød"}, "2023-11-14T22:13:20.123Z"))
+            on_alps = self.ask("GET", "/v1/leaderboards/laps/top?dimension=track:alps")["entries"]
+            self.assertEqual({entry["user"]: entry["score"] for entry in on_alps}, runners)
 
     def test_the_largest_attachment_gets_extra_time_and_comes_back(self) -> None:
         self.create("race")

@@ -1,9 +1,12 @@
 """Runs an SDK's client in a process of its own, with the programs in `drivers`."""
 
 import json
+import queue
+import threading
 from functools import cache
-from typing import Any, Self
+from typing import Any, Self, cast
 
+from forks import Fork
 from languages import DRIVERS, Command, program
 from laureld import Document
 from processes import Child
@@ -12,13 +15,14 @@ from waiting import PATIENCE
 DRIVER_OPTIONS = {"delay": 2, "poll": 100, "timeout": PATIENCE * 1000, "deadline": PATIENCE * 1000, "automatic": False}
 # Their runtimes take longer to start than most cases take to run, so their drivers support `renew`.
 RENEWABLE = {"javascript", "python", "python_async", "csharp", "unity"}
+PYTHON_MODES = {"python": ["blocking"], "python_async": ["async"]}
 
 
 @cache
 def driver_command(client: str) -> Command:
     language = client.removesuffix("_async")
     name = {"javascript": "driver.mjs", "python": "driver.py", "swift": "Driver.swift"}.get(language, "Driver.cs")
-    return [*program(language, (DRIVERS / name).read_text()), *{"python": ["blocking"], "python_async": ["async"]}.get(client, [])]
+    return [*program(language, (DRIVERS / name).read_text()), *PYTHON_MODES.get(client, [])]
 
 
 class Driver(Child):
@@ -27,8 +31,15 @@ class Driver(Child):
     It reads one call a line, and answers each with a line, all in JSON. Lines with an `event` come from its handlers.
     """
 
-    def __init__(self, client: str, options: Document, **more: Any) -> None:
-        super().__init__(*driver_command(client), json.dumps(DRIVER_OPTIONS | options), **more)
+    def __init__(self, client: str, options: Document, env: dict[str, str] | None = None) -> None:
+        argument = json.dumps(DRIVER_OPTIONS | options)
+        # A fork can't get another environment.
+        if client in PYTHON_MODES and env is None:
+            self.process, self.lines = cast("Any", Fork(*PYTHON_MODES[client], argument)), queue.Queue()
+            self.reader = threading.Thread(target=self.read, daemon=True)
+            self.reader.start()
+        else:
+            super().__init__(*driver_command(client), argument, env=env)
         self.events: list[Document] = []
 
     def renew(self, options: Document) -> Self:

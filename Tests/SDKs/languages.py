@@ -32,7 +32,10 @@ WORK = Path(tempfile.mkdtemp(prefix="laurel-sdks-"))
 atexit.register(shutil.rmtree, WORK)
 # Indexing and compiling the system's modules would be most of each project's first build.
 MODULE_CACHE = str((REPOSITORY / ".build-clients/swift-modules").resolve())
-SWIFT_OPTIONS = ["--disable-index-store", "-debug-info-format", "none", "-Xswiftc", "-module-cache-path", "-Xswiftc", MODULE_CACHE]
+SWIFT_OPTIONS = [
+    "--disable-index-store", "-debug-info-format", "none", "-Xswiftc", "-module-cache-path", "-Xswiftc", MODULE_CACHE,
+    # Unoptimised, with assertions, and with one compiler for each module. A debug build starts three, which repeat each other's work.
+    "-c", "release", "-Xswiftc", "-Onone", "-Xswiftc", "-no-emit-module-separately-wmo"]
 DONE = "The example has ended."
 # For each language, a loop over the lines of the input and a branch in it.
 EXAMPLE_LOOPS = {
@@ -122,7 +125,7 @@ def program(language: str, source: str, folder: Path | None = None) -> Command:
     if language == "swift":
         (folder / "Sources/game/main.swift").write_text(source)
         run(REPOSITORY / ".ci/retry", "swift", "build", *SWIFT_OPTIONS, cwd=folder)
-        return ["stdbuf", "-oL", shutil.copy(folder / ".build/debug/game", file)]
+        return ["stdbuf", "-oL", shutil.copy(folder / ".build/release/game", file)]
     if language in ("csharp", "unity"):
         run(*MCS, "-r:Laurel.dll", *(UNITY if language == "unity" else []), f"-out:{file}.exe", file, SHUTDOWN, cwd=folder)
         run("mono", "--aot=nodebug", f"{file}.exe", cwd=folder)

@@ -24,7 +24,9 @@ namespace UnityEngine
             var player = new Player();
             SetSynchronizationContext(player);
             var running = game();
-            while (!running.Wait(2)) player.RunFrame();
+            // Task.Wait with a timeout would spin in each frame.
+            for (; !running.IsCompleted; Thread.Sleep(2)) player.RunFrame();
+            running.Wait();
             // An aborted request goes on for a moment in Mono's thread pool: see Shutdown.cs.
             for (; Requests > 0; Thread.Sleep(2)) player.RunFrame();
         }

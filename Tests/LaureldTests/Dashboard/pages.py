@@ -60,6 +60,13 @@ CACHE_COLOURS = """{
         return Object.assign(this, { r, g, b, alpha })
     }
 }"""
+# Like axe's cache of an element's style, but it doesn't build a key for each lookup.
+STYLE_VALUE = """function (name) {
+    const { style, values } = this._cache.styles ??= { style: window.getComputedStyle(this.actualNode), values: new Map() }
+    let value = values.get(name)
+    if (value === undefined) values.set(name, value = style.getPropertyValue(name))
+    return value
+}"""
 # A colour's six private fields are emulated with weak maps. They become plain properties.
 CHANNEL = "(Se|_e|Me|Pe|Ie|Be)"
 # Each pattern, its replacement, and its number of matches.
@@ -71,6 +78,11 @@ AXE_PATCHES = [
     # A weak set of all colours guards their private method.
     (r"he\(this,je\),", "", 1),
     (r"ye\(je,this,", "(", 1),
+    # Every element is measured, although only the sizes of one that may scroll are used.
+    (r"(?=var t,n,r=1<arguments.length&&void 0!==arguments\[1\]\?arguments\[1\]:0,a=e.scrollWidth>)",
+     "if(!/scroll|auto/.test(window.getComputedStyle(e).overflow))return;", 1),
+    (r"(?<=function Ls\(e\)\{)var t=Jp\(e.actualNode\),", "var t=Jp(e.actualNode);if(!t)return!1;var ", 1),
+    (r'(?<=key:"getComputedStylePropertyValue",value:)function\(e\)\{var t="computedStyle_".*?\}(?=\},)', STYLE_VALUE, 1),
 ]
 
 

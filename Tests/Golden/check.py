@@ -10,7 +10,6 @@ Prints every answer that differs, but for those that corrections.json has with a
 import argparse
 import shutil
 import tempfile
-import time
 from collections.abc import Iterable
 from concurrent.futures import ThreadPoolExecutor
 from datetime import UTC, datetime
@@ -21,6 +20,7 @@ from golden.compare import Corrections, Difference, Times, differences
 from golden.node import PATIENCE, SHARDS, DatedNode, Programs
 from golden.recording import BACKUP, BACKUP_KEY, CONTINUOUS, ENCRYPTED, FIRST_DAY, KILLED, LAST_DAY, NEXT_DAY, SPANS, STOPPED, Recording
 from golden.steps import Player, Step
+from waiting import eventually
 
 HOUR = 3600.0
 CHANGED = ("tie-last", "all leaderboards", "projects/default/limits")
@@ -119,14 +119,11 @@ class Comparison:
         """The upgraded node adds a segment to the old timeline, which then restores what both versions have written."""
         archive, now = self.folder / CONTINUOUS, NEXT_DAY.begin + HOUR / 2
         data = self.recording.unpack(STOPPED, self.folder / "upgraded")
-        recorded, end = set(archive.rglob("*")), time.monotonic() + PATIENCE
+        recorded = set(archive.rglob("*"))
         with DatedNode(self.programs, data, now, [f"backup={archive}"]) as node:
             expect(Player(node).play([WRITE]), {"accepted": True, "rank": 1})
             # A node ships the rest when it stops, but only if it has opened the backup by then.
-            while set(archive.rglob("*")) <= recorded:
-                if time.monotonic() > end:
-                    raise TimeoutError("the node ships nothing")
-                time.sleep(0.05)
+            eventually(lambda: set(archive.rglob("*")) - recorded, "the node ships", seconds=PATIENCE)
             node.stop()
         self.programs.run([self.programs.laurel, "backup", "verify", archive], now + 60)
         with DatedNode(self.programs, self.restore(archive, "latest", "--timeline", "1"), now + 60) as node:

@@ -11,13 +11,13 @@ conversation doesn't touch.
 import argparse
 import re
 import tempfile
-import time
 from pathlib import Path
 
 from golden.asked import first_day, last_day, next_day, state
 from golden.node import PATIENCE, DatedNode, Programs
 from golden.recording import BACKUP, BACKUP_KEY, CONTINUOUS, ENCRYPTED, FIRST_DAY, KILLED, LAST_DAY, NEXT_DAY, SHIPPED, STOPPED, Recording
 from golden.steps import Player, Step
+from waiting import eventually
 
 DOCS = Path(__file__).resolve().parents[2] / "docs"
 
@@ -36,11 +36,18 @@ def back_up(programs: Programs, node: DatedNode, backup: Path, now: float, *opti
 
 def wait_for_bases(archive: Path, count: int) -> None:
     """A base is complete once its verification has been written."""
-    end = time.monotonic() + PATIENCE
-    while len(list(archive.glob("checks/[!.]*"))) < count:
-        if time.monotonic() > end:
-            raise TimeoutError(f"{archive} never had {count} bases")
-        time.sleep(0.05)
+    eventually(lambda: len(list(archive.glob("checks/[!.]*"))) >= count, f"{archive} has {count} bases", seconds=PATIENCE)
+
+
+def wait_for_shipping(node: DatedNode) -> None:
+    """Events of a backup's last moments come again after a restore, so the recording ends some rounds later."""
+    ends: set[str] = set()
+
+    def count_ends() -> int:
+        ends.add(node.administer("GET", "/backup/status")["complete_until"])
+        return len(ends)
+
+    eventually(lambda: count_ends() > 3, seconds=PATIENCE)
 
 
 def record_encrypted(programs: Programs, recording: Recording, folder: Path) -> None:
@@ -62,6 +69,7 @@ def record(programs: Programs, recording: Recording) -> None:
             recording.write(FIRST_DAY, list(player.play(first_day() + questions())))
             # Two runs, so that the backup has both records and checkpoints.
             back_up(programs, node, backup, FIRST_DAY.begin + 600)
+            wait_for_shipping(node)
         recording.pack(KILLED, data)
         with DatedNode(programs, data, NEXT_DAY.begin, [*BUSY, f"backup={archive}"]) as node:
             wait_for_bases(archive, 2)

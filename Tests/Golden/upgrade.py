@@ -1,7 +1,6 @@
-#!/usr/bin/env python3
 """Brings a cluster from one version of Laurel to another, node by node, under writes, and compares what every node answers.
 
-    upgrade.py OLD_LAURELD LAURELD NATS_SERVER [--directory FOLDER]
+    Tests/Harness/python Tests/Golden/upgrade.py OLD_LAURELD LAURELD NATS_SERVER [--directory FOLDER]
 
 Three nodes of the old version, with everything in them that a recording asks for. Each is exchanged in turn. In between all nodes take
 scores and are asked for all rankings, and the copies of each shard are compared. Before the last one is exchanged the new ones are killed:
@@ -9,43 +8,27 @@ the old one must have everything, and go on. FOLDER/logs has what the nodes said
 """
 
 import argparse
-import importlib
+import contextlib
 import itertools
 import re
 import shutil
 import signal
 import sys
 import tempfile
-import time
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
+import launch
 from golden.asked.commands import commands
 from golden.asked.scores import boards, scores, submissions, uploads
 from golden.node import PATIENCE
 from golden.steps import Player, Step
+from ports import free_port
+from waiting import eventually
 
 BOARDS = [f"count-{number}" for number in range(24)]
 SHARDS = 16
-
-
-def launcher() -> Any:
-    """cluster/launch.py, which is a program."""
-    sys.path.append(str(Path(__file__).resolve().parents[2] / "cluster"))
-    return importlib.import_module("launch")
-
-
-def leave_out_newer_settings(cluster: Any) -> None:
-    """The launcher names nodes, and has no need to."""
-    start = cluster.start
-
-    def start_older(name: str, command: list[str], environment: dict[str, str]) -> None:
-        pairs = zip(command, [*command[1:], ""], strict=True)
-        newer = {index for index, pair in enumerate(pairs) if pair[0] == "--set" and pair[1].startswith("node-name=")}
-        start(name, [word for index, word in enumerate(command) if not {index, index - 1} & newer], environment)
-
-    cluster.start = start_older
 
 
 class Member:
@@ -66,7 +49,6 @@ class Upgrade:
         self.cluster, self.old, self.new = cluster, old, new
         self.counts = dict.fromkeys(BOARDS, 0)
         self.problems: list[str] = []
-        self.listed: list[str] = []
 
     def ask(self, index: int, request: str, **more: Any) -> dict[str, Any]:
         kind = "admin" if more.pop("admin", False) else "http"
@@ -77,15 +59,15 @@ class Upgrade:
 
     def expect(self, what: str, holds: Callable[..., bool], *arguments: Any) -> None:
         """Asks until it holds."""
-        end = time.monotonic() + PATIENCE
-        while time.monotonic() < end:
-            try:
-                if holds(*arguments):
-                    return
-            except OSError:
-                pass
-            time.sleep(0.2)
-        self.problems.append(f"never: {what}")
+        def attempt() -> bool:
+            with contextlib.suppress(OSError):
+                return holds(*arguments)
+            return False
+
+        try:
+            eventually(attempt, what, seconds=PATIENCE)
+        except AssertionError as error:
+            self.problems.append(str(error))
 
     def write(self, nodes: list[int]) -> None:
         """A point for each leaderboard by way of each node."""
@@ -103,10 +85,8 @@ class Upgrade:
         """Every node answers with every point, and with the same rankings of everything else."""
         for node, board in itertools.product(nodes, BOARDS):
             self.expect(f"{board} has its {self.counts[board]} points at node {node + 1}", self.has_all, node, board)
-        # Only the first node is asked for the list, since it is new: a release build of 0.1.0 can crash at it (cluster/README.md).
-        if 0 in nodes:
-            self.listed = [each["id"] for each in self.ask(0, "GET /v1/leaderboards?limit=100")["json"]["leaderboards"]]
-        for board in (each for each in self.listed if each not in BOARDS):
+        listed = [each["id"] for each in self.ask(nodes[-1], "GET /v1/leaderboards?limit=100")["json"]["leaderboards"]]
+        for board in (each for each in listed if each not in BOARDS):
             answers = [self.ask(node, f"GET /v1/leaderboards/{board}/top?limit=1000&metadata=true") for node in nodes]
             # Older versions refuse some names of the Redis protocol, and have no JSON for infinite scores.
             tables = [answer["json"]["entries"] for answer in answers if "entries" in answer.get("json", {})]
@@ -153,8 +133,9 @@ class Upgrade:
             for part in (boards, scores, submissions, uploads, commands):
                 steps = [step for step in part() if "game-key" not in str(step) and step.get("on") != "c"]
                 list(player.play(steps))
-            self.clear(is_mixed=index < 2)
-            self.expect("a name that older nodes refuse fails alone", self.sets_names, index < 2)
+            self.clear()
+            self.expect("names are set", self.sets_names)
+            self.expect("catching up names an old node, or succeeds", self.catches_up, index < 2)
             self.write(everybody)
             self.read(everybody)
             self.compare_copies()
@@ -163,19 +144,20 @@ class Upgrade:
         self.read(everybody)
         self.say("all are new")
 
-    def clear(self, *, is_mixed: bool) -> None:
-        """A clear is refused until the last old node has left."""
-        def responds(action: str) -> bool:
-            answer = self.ask(0, f"POST /v1/leaderboards/{BOARDS[0]}/{action}")
-            return bool("upgraded" in str(answer) if is_mixed else answer["status"] == 200)
+    def clear(self) -> None:
+        def is_accepted(action: str) -> bool:
+            return bool(self.ask(0, f"POST /v1/leaderboards/{BOARDS[0]}/{action}")["status"] == 200)
 
         for action in ("clear", "undo-clear"):
-            self.expect(f"{action} is {'refused' if is_mixed else 'accepted'}", responds, action)
+            self.expect(f"{action} is accepted", is_accepted, action)
 
-    def sets_names(self, is_mixed: bool) -> bool:
+    def catches_up(self, is_mixed: bool) -> bool:
+        answer = self.ask(0, "POST /catch-up", admin=True, json={"wait": 1 if is_mixed else 60})
+        return bool("a version that can't catch up" in answer["json"].get("detail", "") if is_mixed else answer["status"] == 200)
+
+    def sets_names(self) -> bool:
         players = [{"user": "will", "name": "威廉·史密斯"}, {"user": "wilma", "name": "Wilma"}]
-        new, plain = self.ask(0, "POST /v1/players", json={"players": players})["json"].get("results", [{}, {}])
-        return bool(plain == players[1] and (new == players[0] or (is_mixed and "upgraded" in str(new))))
+        return bool(self.ask(0, "POST /v1/players", json={"players": players})["json"].get("results") == players)
 
     def leave_to_old(self) -> None:
         """Both new nodes crash. The one with the admin API is among them."""
@@ -206,16 +188,14 @@ def main() -> int:
         parser.add_argument(name, type=lambda text: str(Path(text).resolve()))
     parser.add_argument("--directory")
     options = parser.parse_args()
-    launch = launcher()
     directory = options.directory or tempfile.mkdtemp(prefix="laurel-upgrade-")
-    base = importlib.import_module("ports").free_port(range(21))
+    base = free_port(range(21))
     cluster = launch.Cluster(
         argparse.Namespace(
             laureld=options.old_laureld, nats_server=options.nats_server, nodes=3, directory=directory, http=base, redis=base + 10,
             admin=base + 20, shards=SHARDS, weights=None, regions=None,
         )
     )  # fmt: skip
-    leave_out_newer_settings(cluster)
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
     upgrade = Upgrade(cluster, options.old_laureld, options.laureld)
     try:

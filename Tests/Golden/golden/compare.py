@@ -27,6 +27,7 @@ VARYING = {
     "message": "text for people",
     "explanation": "text for people",
     "stored_bytes": "how much the same entries take is each version's own",
+    "history_bytes": "so is how much the same events take",
     "milliseconds": "how long a webhook took",
     "doc_url": "a link to the documentation",
     "resume_from_line": "depends on how the upload was divided",

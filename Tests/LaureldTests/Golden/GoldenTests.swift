@@ -51,7 +51,7 @@ extension RealClusters {
         func upgrade() throws {
             let program = Repository.path + "/Tests/Golden/upgrade.py"
             let (status, text) = try ChildProcess.run(
-                ["/usr/bin/python3", "-B", program, earlier!, Laureld.binary(), NATSServer.program],
+                [Repository.path + "/Tests/Harness/python", program, earlier!, Laureld.binary(), NATSServer.program],
                 seconds: 6 * patience)
             #expect(status == .exited(0), "\(text)")
         }

@@ -49,6 +49,8 @@ def first_day() -> Iterator[Step]:
                               ("ida", "alps", 61), ("lea", "quarry", 20), ("kai", "oval", 15)):  # fmt: skip
         yield lap(user, track, time)
     yield kart(f"PUT {RALLY}/levels/oval", json={"retired": True})
+    # Undeclared, it would leave the list some seconds after its clear.
+    yield kart(f"PUT {RALLY}/levels/quarry", json={})
     yield kart(f"POST {RALLY}/levels/quarry/clear", loose=True)
     rules = {"ticket_seconds": 604_800, "verify": {"by": "moderator", "top": 1}}
     yield kart("POST /v1/leaderboards", "a leaderboard whose leader is checked", json={"id": "caves", "runs": rules})

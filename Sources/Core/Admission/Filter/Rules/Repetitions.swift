@@ -11,10 +11,14 @@ enum Repetitions {
         var longest = 0..<0
         for period in 1...periodMax where mayRepeat(text, period: period) {
             // From `start` on, each byte equals the one a period before.
-            var start = 0
-            for index in period...text.count where index == text.count || text[index] != text[index - period] {
-                if index - start > longest.count { longest = start..<index }
-                start = index - period + 1
+            var (start, index) = (0, period)
+            while index <= text.count {
+                while index + 8 <= text.count, text.word(at: index) == text.word(at: index - period) { index += 8 }
+                if index == text.count || text[index] != text[index - period] {
+                    if index - start > longest.count { longest = start..<index }
+                    start = index - period + 1
+                }
+                index += 1
             }
         }
         guard longest.count >= noticedByteCount else { return nil }

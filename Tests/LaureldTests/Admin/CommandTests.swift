@@ -107,7 +107,7 @@ extension RealProcess {
                 }
                 #expect(try node.run("tenants", "show", "a").code == 0)
                 #expect(try node.run("--help").code == 0)
-                #expect(try node.run("--version").output.wholeMatch(of: /0\.3\.0 \(commit [\w-]+\)\n/) != nil)
+                #expect(try node.run("--version").output.wholeMatch(of: /\d+\.\d+\.\d+ \(commit [\w-]+\)\n/) != nil)
 
                 check(try node.run("tenants", "create", "--name", ""), 1, "(invalid_fields)\n  name: ")
                 check(try node.run("plans", "list", environment: ["LAUREL_OPERATOR_TOKEN": "x"]), 1, "(invalid_token)")

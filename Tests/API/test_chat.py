@@ -27,9 +27,7 @@ class Chat(DisplayTest):
         self.node.catch_up("due_work", "feed", "deliveries")
 
     def end_season(self, board: str = "harbour") -> str:
-        season = str(self.do("POST", f"/v1/leaderboards/{board}/seasons/end?window=weekly")["season"])
-        time.sleep(0.002)  # It ends with the next millisecond.
-        return season
+        return str(self.do("POST", f"/v1/leaderboards/{board}/seasons/end?window=weekly")["season"])
 
     def messages(self, count: int) -> list[str]:
         """What people read, which is the same in both channels."""

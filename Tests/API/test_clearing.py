@@ -2,7 +2,6 @@
 
 import contextlib
 import threading
-import time
 import urllib.request
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
@@ -40,7 +39,6 @@ class Clearing(BoardTest):
 
     def end_day(self) -> None:
         self.do("POST /seasons/end", **DAY)
-        time.sleep(0.002)  # It ends with the next millisecond.
         self.node.catch_up("due_work")
 
     def rerank(self, **rules: object) -> None:

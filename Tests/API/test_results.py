@@ -9,7 +9,7 @@ from typing import Any
 
 from laureld import PROGRAMS, Document
 from restartable import DAY, BoardTest
-from waiting import PATIENCE
+from waiting import PATIENCE, eventually
 
 DAYS: Document = {"now": "2031-03-03T12:00:00Z", "windows": [{"name": "day", "every": "day"}]}
 MEDALS = [{"name": "gold", "rank": 1, "prize": {"coins": 9}}, {"name": "silver", "rank": 2}]
@@ -390,6 +390,7 @@ class Results(BoardTest):
         self.do("POST /clock", to="2031-03-03T13:30:00Z")
         self.assertEqual(self.claim("ann"), "season_not_final")
         self.do("POST /clock", to="2031-03-03T13:59:59.700Z")
+        eventually(lambda: self.do("GET /clock")["now"] >= "2031-03-03T14")
         self.assertEqual(self.announced(), ("closing", [("ann", "gold")]))
         self.assertEqual(self.claim("ann"), "gold")
         self.do("PATCH ", {"tournament": {"duration_seconds": 20 * 3600, "leagues": {"promote": 0}}})

@@ -2,7 +2,6 @@
 
 import csv
 import re
-import time
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
@@ -32,8 +31,6 @@ class Winners(DisplayTest):
         """Returns the season's query."""
         self.assertEqual(self.post(f"{PAGE}/end", {"do": "end"}), 303)
         season = "window=weekly&season=" + link(self.response.headers["location"]).fields["season"]
-        # The season ends a millisecond after the request.
-        time.sleep(0.002)
         self.node.catch_up("due_work")
         self.assertRegex(self.words(f"{PAGE}/result?{season}"), rf"The result of \S+ is ({state})")
         return season

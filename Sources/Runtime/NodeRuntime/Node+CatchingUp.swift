@@ -75,7 +75,9 @@ extension ShardActor {
     fileprivate var pendingWork: [PendingWork] {
         guard role == .owner, modulus != nil else { return [] }
         guard mayDoOwnWork, !state.isLent else { return [PendingWork(shard: id, "it doesn't take writes")] }
-        let projects = shard.projectsWithDueWork(at: environment.clock.now()).union(leaderSearches.keys)
+        // A season that a request has just ended is over a millisecond later.
+        let now = environment.clock.now().advanced(by: .milliseconds(2))
+        let projects = shard.projectsWithDueWork(at: now).union(leaderSearches.keys)
         let own = projects.map { PendingWork(project: $0, "a leaderboard has work left") }
         return own
             + (hasOtherDueWork ? [PendingWork("shard \(id)", "it is freeing expired data", for: .noProject)] : [])

@@ -7,6 +7,7 @@ import json
 import os
 import random
 import unittest
+from http.client import HTTPException
 
 from described.checker import gaps
 from described.description import OPERATIONS, Operation
@@ -16,7 +17,6 @@ from described.world import World
 from http_messages import Answer
 from laureld import Document
 from stage import Stage
-from sweep.cores import sharing_a_core
 
 FIRST_SEED, LAST_SEED = map(int, os.environ.get("DESCRIPTION_SEEDS", "1-10").split("-"))
 MANNERS = [Manner.VALID] * 3 + [Manner.BORDERLINE] * 3 + [Manner.WRONG] * 2
@@ -25,7 +25,6 @@ TRIES_MAX = 300
 
 class Description(Stage):
     def test_every_answer_is_described(self) -> None:
-        self.enterContext(sharing_a_core(self.laureld.process.pid))
         self.world = World(self)
         self.succeeded: set[str] = set()
         self.found: dict[str, str] = {}
@@ -62,7 +61,7 @@ class Description(Stage):
         story = f"seed {self.seed}: {request!s:.2000}"
         try:
             answer = request.send(self.port)
-        except (OSError, ValueError) as error:
+        except (OSError, HTTPException) as error:
             self.fail(f"No answer ({error!r}) to {story}\nThe node has said:\n{self.laureld.unread()[:8000]}")
         found = list(gaps(operation, answer))
         for gap in found:

@@ -13,7 +13,6 @@ from stage import Stage
 from sweep.admin_routes import AdminRoutes
 from sweep.boards import RESIDENT, Board
 from sweep.checks import GRANTED, Checks
-from sweep.cores import sharing_a_core
 from sweep.dashboard_pages import DashboardPages
 from sweep.listeners import Listeners
 from sweep.projects import PROJECTS, Project
@@ -27,7 +26,6 @@ class Sweep(Stage):
         # Some Redis connections stay open without ever authenticating.
         with mock.patch.dict(os.environ, LAUREL_WEBHOOK_ALLOW="127.0.0.1", LAUREL_REDIS_PATIENCE_SECONDS="3600"):
             super().setUp()
-        self.enterContext(sharing_a_core(self.laureld.process.pid))
         self.swept = Listeners(self)
         self.checks = Checks(self.swept)
 

@@ -17,7 +17,6 @@ from pathlib import Path
 from connections import HTTPClient, RedisClient, Response
 from http_messages import Request
 from laureld import SMALL_SEGMENTS, Laureld, on_free_ports
-from sweep.cores import sharing_a_core
 from sweep.listeners import Listeners, Receiver
 from waiting import PATIENCE
 
@@ -55,7 +54,6 @@ class Node(Listeners):
                 "login-allow=127.0.0.1", "http-idle-seconds=3600", "stuck-seconds=3600", *settings,
                 environment=os.environ | {"LD_PRELOAD": str(library), "LEAK_PROBE": "probe"}))
             self.probe = stack.enter_context(listener.accept()[0])
-        stack.enter_context(sharing_a_core(self.laureld.process.pid))
         self.public, self.admin = PatientClient(self, "http"), PatientClient(self, "admin")
         self.operator, self.process = self.laureld.secret("operator.key"), f"/proc/{self.laureld.process.pid}"
         self.connections: dict[str, RedisClient] = {}

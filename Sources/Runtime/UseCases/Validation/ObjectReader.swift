@@ -144,7 +144,7 @@ extension ObjectReader {
         _ problem: (String) -> String?
     ) -> [String]? {
         guard let elements = elements(name, countMax: countMax, required: required) else { return nil }
-        var texts: [String] = []
+        var (texts, seen) = ([String](), Set<String>())
         for (path, value) in elements {
             guard case .string(let text) = value else {
                 findings.add(path, .type, "Expected a string, not \(value.kind).")
@@ -154,7 +154,7 @@ extension ObjectReader {
                 findings.add(path, .tooLong, "At most \(byteCountMax) bytes are allowed.")
             } else if let problem = problem(text) {
                 findings.add(path, .value, problem)
-            } else if texts.contains(text) {
+            } else if !seen.insert(text).inserted {
                 findings.add(path, .value, "The value is given twice.")
             } else {
                 texts.append(text)

@@ -385,6 +385,10 @@ for target in modules + loadTools + tests {
         release += ["-Onone", "-Xfrontend", "-gnone", "-no-emit-module-separately-wmo"]
         if target.isTest { release.append("-index-ignore-system-modules") }
     }
+    // `make quick` indexes nothing else, but SwiftPM searches the index for tests.
+    if target.isTest, let store = Context.environment["LAUREL_INDEX_STORE"] {
+        settings.append(.unsafeFlags(["-index-store-path", store, "-index-ignore-system-modules"]))
+    }
     if target.name == "NameRules" { target.linkerSettings = [.linkedLibrary("_FoundationICU")] }
     if target.name == "ManualFiles" { target.plugins = ["EmbedManual"] }
     target.swiftSettings = settings + [.unsafeFlags(release, .when(configuration: .release))]

@@ -2,7 +2,6 @@
 
 import contextlib
 import math
-import os
 import sys
 import tempfile
 import traceback
@@ -14,7 +13,6 @@ from itertools import pairwise
 from pathlib import Path
 
 from servers import Cluster, Standalone
-from sweep.cores import present_core
 
 from twin.history import History
 from twin.project_client import ProjectClient
@@ -55,8 +53,7 @@ class Batch:
         return self
 
     def play_rounds(self, server: Standalone, stack: contextlib.ExitStack) -> None:
-        # Only one of Python's threads runs at a time. The nodes keep all cores, since the main thread starts them.
-        threads = stack.enter_context(ThreadPoolExecutor(len(self.seeds) + 1, initializer=partial(os.sched_setaffinity, 0, present_core())))
+        threads = stack.enter_context(ThreadPoolExecutor(len(self.seeds) + 1))
         if self.moved_count:
             server.extra_settings[-1]["cluster-pool"] = "twin"
         server.has_small_limits = self.has_small_limits

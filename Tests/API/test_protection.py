@@ -11,10 +11,10 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
+import player_tokens
 from connections import Response, bearer
 from fixtures.settings_forms import filled
 from laureld import PROGRAMS, SMALL_SEGMENTS, Laureld, on_free_ports
-from player_tokens import SIGNING_KEYS, token
 from visitors import Visitor
 from waiting import PATIENCE, eventually
 
@@ -102,8 +102,8 @@ class Protection(unittest.TestCase):
         self.assertEqual(self.report("players", "user", "refused"), [[blocked, 1]])
 
     def test_a_player_who_only_reads_can_be_blocked(self) -> None:
-        self.admin("PATCH", "settings", {"player_tokens": SIGNING_KEYS})
-        read = ("GET /v1/leaderboards/race/top", token("reader", project=self.game))
+        self.admin("PATCH", "settings", {"player_tokens": player_tokens.SIGNING_KEYS})
+        read = ("GET /v1/leaderboards/race/top", player_tokens.token("reader", project=self.game))
         self.assertEqual(self.send(*read).status, 200)
         self.owner.submit(f"/p/{self.game}/player?user=reader", do="block")
         self.assertEqual(self.send(*read).code, "player_blocked")

@@ -4,6 +4,7 @@ Nothing here polls for the work that a call has waited for.
 """
 
 import contextlib
+import re
 import signal
 import subprocess
 import tempfile
@@ -79,6 +80,15 @@ class CatchingUpTest(unittest.TestCase):
         key = (self.servers.data(0) / "operator.key").read_text().strip()
         return dict(send_json(self.servers.admin, key, "POST", "/admin/v1/catch-up", body).documents()[0])
 
+    def check_failure(self, kind: str, reason: str) -> None:
+        """On a busy machine, a second may pass before a job has found its reason."""
+        def is_named() -> bool:
+            problem = self.try_catching_up({"only": [kind], "wait": 1})
+            self.assertEqual((problem.get("status"), problem.get("code")), (409, "not_caught_up"))
+            return bool(re.search(f"{kind} hasn't caught up .*{reason}", problem["detail"]))
+
+        eventually(is_named, reason)
+
     def check_all_work(self, project: str) -> None:
         boards = [f"race-{number}" for number in range(8)]
         for board in boards:
@@ -141,12 +151,10 @@ class OneNode(CatchingUpTest):
         self.open_project("stuck", hook="held")
         self.play("stuck", "race", "ann")
         self.receiver.wait("/held", 1)
-        problem = self.try_catching_up({"only": ["deliveries"], "wait": 1})
-        self.assertEqual((problem["status"], problem["code"]), (409, "not_caught_up"))
-        self.assertRegex(problem["detail"], r"deliveries hasn't caught up \(webhook delivery: endpoint \w+ of project stuck: requests")
+        self.check_failure("deliveries", r"webhook delivery: endpoint \w+ of project stuck: requests")
         self.assertEqual(self.try_catching_up({"only": ["meters", "feed"], "wait": PATIENCE}), {"caught_up": ["feed", "meters"]})
         self.check_clock("neighbour")
-        problem = self.ask("stuck", "POST /v1/leaderboards/race/clock?to=2031-03-03T12:00:00Z&wait=5")
+        problem = self.ask("stuck", "POST /v1/leaderboards/race/clock?to=2031-03-03T12:00:00Z&wait=1")
         self.assertEqual((problem["status"], problem["code"]), (409, "not_caught_up"))
         self.assertIn("The clock is set", problem["detail"])
         self.receiver.released.set()
@@ -247,11 +255,10 @@ class ThreeNodes(CatchingUpTest):
         postgres.wait()
         try:
             self.play("outage", "race", "ann")
-            problem = self.try_catching_up({"only": ["due_work", "feed"], "wait": 5})
+            self.check_failure("feed", r"node node-\d.*the feed: (?!its round)")
         finally:
             assert isinstance(self.servers, Cluster)
             self.servers.resume_postgres()
-        self.assertRegex(problem["detail"], r"feed hasn't caught up \(node node-\d.*the feed: ")
         self.servers.catch_up()
         self.assertEqual(len(self.do("outage", "GET /v1/events?type=score.changed")["events"]), 1)
 

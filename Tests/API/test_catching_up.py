@@ -4,6 +4,7 @@ Nothing here polls for the work that a call has waited for.
 """
 
 import contextlib
+import itertools
 import re
 import signal
 import subprocess
@@ -85,7 +86,7 @@ class CatchingUpTest(unittest.TestCase):
         def is_named() -> bool:
             problem = self.try_catching_up({"only": [kind], "wait": 1})
             self.assertEqual((problem.get("status"), problem.get("code")), (409, "not_caught_up"))
-            return bool(re.search(f"{kind} hasn't caught up .*{reason}", problem["detail"]))
+            return bool(re.search(f"{kind} had caught up .*{reason}", problem["detail"]))
 
         eventually(is_named, reason)
 
@@ -144,7 +145,8 @@ class OneNode(CatchingUpTest):
         ticket = self.do("silent", "POST /v1/leaderboards/glide/runs", {"user": "ann"})["ticket"]
         self.do("silent", "POST /v1/scores/update", {"leaderboard": "glide", "user": "ann", "score": 1, "run": ticket})
         problem = self.ask("silent", "POST /v1/leaderboards/glide/clock?to=2031-03-03T12:00:00Z&wait=1")
-        self.assertEqual(problem["detail"], "After 1 s, runs hasn't caught up. The clock is unchanged: repeat the request.")
+        self.assertEqual(problem["detail"],
+                         "The wait ended before runs had caught up. The clock is unchanged, so you can repeat the request.")
         self.assertNotIn("2031-", self.do("silent", "GET /v1/leaderboards/glide/clock")["now"])
 
     def test_a_hanging_webhook_is_named_and_delays_only_its_own_project(self) -> None:
@@ -161,6 +163,50 @@ class OneNode(CatchingUpTest):
         self.assertRegex(self.do("stuck", "POST /v1/leaderboards/race/clock?wait=60")["now"], "^2031-03-03T12")
         self.assertEqual(len(self.received("held", "season.closed")), 1)
 
+    def test_waiting_alone_changes_nothing(self) -> None:
+        self.open_project("still")
+        self.play("still", "race", "ann")
+        self.do("still", "POST /v1/leaderboards/race/clear")
+        self.servers.catch_up()
+        events = self.do("still", "GET /v1/events")["events"]
+        self.do("still", "POST /v1/leaderboards/race/clock?wait=60")
+        self.assertEqual(self.do("still", "GET /v1/events")["events"], events)
+        self.do("still", "POST /v1/leaderboards/race/undo-clear")
+
+    def test_a_verifier_that_wants_a_rest_still_gets_a_new_run_before_the_jump(self) -> None:
+        self.open_project("resting")
+        url = f"http://127.0.0.1:{self.verifier.server_port}/verify"
+        self.servers.administer("POST /projects/resting/endpoints", {"url": url, "types": ["run.pending"]})
+        self.do("resting", "POST /v1/leaderboards", {"id": "glide", "runs": {"verify": {"by": "server"}}})
+        self.verifier.responses["ann"] = 429, ""
+        for user, query in (("ann", "clock?wait=60"), ("bob", NEXT_WEEK)):
+            ticket = self.do("resting", "POST /v1/leaderboards/glide/runs", {"user": user})["ticket"]
+            self.do("resting", "POST /v1/scores/update", {"leaderboard": "glide", "user": user, "score": 1, "run": ticket})
+            self.do("resting", f"POST /v1/leaderboards/glide/{query}")
+            self.verifier.responses.clear()
+        self.assertIn("bob", [entry["user"] for entry in self.do("resting", "GET /v1/leaderboards/glide/top")["entries"]])
+
+    def test_chat_is_awaited_through_its_rate_limit_and_beside_a_busy_leaderboard(self) -> None:
+        self.open_project("chat")
+        url = f"http://127.0.0.1:{self.receiver.server_port}/limited"
+        self.servers.administer("POST /projects/chat/endpoints", {"url": url, "format": "discord"})
+        self.play("chat", "busy")
+        self.play("chat", "cup", "ann")
+        is_done = threading.Event()
+
+        def keep_leading() -> None:
+            for score in itertools.takewhile(lambda _: not is_done.wait(0.3), itertools.count()):
+                self.do("chat", "POST /v1/scores/update", {"leaderboard": "busy", "user": f"u{score}", "score": score})
+
+        with ThreadPoolExecutor(1) as pool:
+            leading = pool.submit(keep_leading)
+            try:
+                self.do("chat", f"POST /v1/leaderboards/cup/{NEXT_WEEK}")
+                self.assertIn("has ended", str(self.receiver.messages["/limited"]))
+            finally:
+                is_done.set()
+            leading.result()
+
     def test_a_failed_delivery_counts_as_attempted(self) -> None:
         self.open_project("refused", hook="busy")
         self.play("refused", "race", "ann")
@@ -169,7 +215,7 @@ class OneNode(CatchingUpTest):
         deliveries = self.servers.administer(f"GET /projects/refused/endpoints/{endpoint}/deliveries")["items"]
         self.assertEqual(sum(delivery["attempts"] for delivery in deliveries), len(self.receiver.messages["/busy"]))
 
-    def test_a_project_has_sixteen_waits_and_a_refused_one_leaves_the_clock_alone(self) -> None:
+    def test_a_project_has_64_waits_and_a_refused_one_leaves_the_clock_alone(self) -> None:
         self.open_project("crowd", hook="held")
         self.play("crowd", "race", "ann")
         self.receiver.wait("/held", 1)
@@ -178,12 +224,12 @@ class OneNode(CatchingUpTest):
             path = f"/v1/leaderboards/race/clock?wait=60{query}"
             return dict(send_json(self.servers.ports[0], self.keys["crowd"], "POST", path).documents()[0])
 
-        with ThreadPoolExecutor(17) as pool:
-            waits = [pool.submit(wait, "") for _ in range(17)]
+        with ThreadPoolExecutor(65) as pool:
+            waits = [pool.submit(wait, "") for _ in range(65)]
             eventually(lambda: any(each.done() for each in waits))
-            self.assertEqual(wait("&to=2031-03-03T12:00:00Z")["code"], "overloaded")
+            self.assertIn("64 waiting requests", wait("&to=2031-03-03T12:00:00Z")["detail"])
             self.receiver.released.set()
-        self.assertEqual(sorted(each.result().get("code", "") for each in waits), [""] * 16 + ["overloaded"])
+        self.assertEqual(sorted(each.result().get("code", "") for each in waits), [""] * 64 + ["overloaded"])
         self.assertNotIn("2031-", wait("")["now"])
 
     def test_only_test_projects_and_the_operator_can_wait(self) -> None:
@@ -211,13 +257,26 @@ class OneNode(CatchingUpTest):
         self.receiver.wait("/held", 1)
         failed = laurel("catch-up", "--only", "deliveries", "--wait", "1", *access)
         self.assertNotEqual(failed.returncode, 0)
-        self.assertIn("deliveries hasn't caught up", failed.stderr)
-        self.assertEqual(laurel("catch-up", "--only", "feed", *access).stdout, "Caught up: feed.\n")
+        self.assertIn("deliveries had caught up", failed.stderr)
+        self.assertEqual(laurel("catch-up", "--only", "meters,feed", *access).stdout, "Caught up: feed, meters.\n")
+        self.assertEqual([laurel("catch-up", *words, *access).returncode for words in (["--only", "mail"], ["--wait", "0"])], [2, 2])
         self.receiver.released.set()
         (key := self.servers.folder / "command.key").write_text(self.keys["command"])
         game = ["--http", f"127.0.0.1:{self.servers.ports[0]}", "--key", f"@{key}"]
         self.assertEqual(laurel("clock", "race", "--advance", "7d", "--wait", "60", *game).returncode, 0)
         self.assertEqual(len(self.received("held", "season.closed")), 1)
+
+
+class Stopping(CatchingUpTest):
+    def test_a_stop_ends_a_wait_with_a_response(self) -> None:
+        self.open_project("stuck", hook="held")
+        self.play("stuck", "race", "ann")
+        self.receiver.wait("/held", 1)
+        with ThreadPoolExecutor(1) as pool:
+            waiting = pool.submit(self.ask, "stuck", "POST /v1/leaderboards/race/clock?to=2031-03-03T12:00:00Z&wait=60")
+            eventually(lambda: "2031-" in self.do("stuck", "GET /v1/leaderboards/race/clock")["now"])
+            self.servers.stop(signal.SIGTERM)
+            self.assertIn("The clock is set", waiting.result()["detail"])
 
 
 class ThreeNodes(CatchingUpTest):
@@ -255,7 +314,7 @@ class ThreeNodes(CatchingUpTest):
         postgres.wait()
         try:
             self.play("outage", "race", "ann")
-            self.check_failure("feed", r"node node-\d.*the feed: (?!its round)")
+            self.check_failure("feed", r"node node-\d .*the feed: (?!its round)")
         finally:
             assert isinstance(self.servers, Cluster)
             self.servers.resume_postgres()

@@ -109,6 +109,19 @@ struct CatchUpTests {
         #expect(script.count == 1)
     }
 
+    @Test("A queue has caught up once it has only what came after the first look at it")
+    func queues() async throws {
+        func work(_ queued: ClosedRange<Int64>?) -> [PendingWork] {
+            let times = queued.map { Timestamp(milliseconds: $0.lowerBound)...Timestamp(milliseconds: $0.upperBound) }
+            return [PendingWork("chat", "busy", for: .project("game"), queued: times)]
+        }
+        let script = Script(work(nil), work(1...5), work(5...8), work(nil), work(6...9), work(nil))
+        let jobs = makeJobs()
+        jobs.add("webhooks", to: .placement) { _ in script.next() }
+        try await CatchUp(jobs, name: "a").run([.placement], within: Self.patience)
+        #expect(script.count == 1)
+    }
+
     @Test("A failure names the kind of work, the node, the job and the subject")
     func names() async {
         let other = makeJobs(owning: [1])

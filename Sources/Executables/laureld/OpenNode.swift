@@ -175,7 +175,12 @@ struct OpenNode {
         for case (let key, let server?) in servers {
             services.append(.init(deadline.listener(server, for: key, context.settings)))
         }
-        services.append(.init(deadline))
+        // Stops before the servers, which would wait for those requests.
+        let waits = NamedService(description: "catching up") { [jobs] in
+            try? await gracefulShutdown()
+            jobs.stop()
+        }
+        services += [.init(waits), .init(deadline)]
         return services
     }
 

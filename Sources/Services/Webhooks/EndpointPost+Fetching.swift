@@ -110,7 +110,7 @@ extension EndpointPost {
             state.hasUnloadedRare = waiting.count - bulkCount == Self.loadedMax
             if !state.hasUnloadedBulk, !state.hasUnloadedRare { state.queue.keep(Set(waiting.map(\.event))) }
             for delivery in sent { state.queue.noteSent(delivery) }
-            let outdated = state.unnoted.union(state.notedWhileLoading)
+            let outdated = state.notedWhileLoading.union(state.unnoted.keys)
             for delivery in waiting where !outdated.contains(delivery.event) { state.queue.add(delivery) }
             state.adopt(standing)
         }

@@ -44,7 +44,8 @@ final class EndpointPost: Sendable {
         var isClosed = false
         /// Sent, and not noted yet.
         var results: [Result] = []
-        var unnoted: Set<String> = []
+        /// Their events and those being noted, with the time at which each was queued.
+        var unnoted: [String: Timestamp] = [:]
         /// A load that began earlier may still find these waiting.
         var notedWhileLoading: Set<String> = []
 
@@ -123,17 +124,28 @@ final class EndpointPost: Sendable {
         }
     }
 
-    /// Nil once everything that is due has been attempted, and the results are stored. A later retry isn't due.
+    /// Nil once everything that is due has been attempted, and the results are stored. A later retry isn't due, nor is
+    /// what waits behind it.
     func pendingWork(at now: Timestamp) -> PendingWork? {
-        let reason = state.withLock { state -> String? in
-            if state.senderCount > 0 || state.maySend && state.queue.dueCount(at: now, upTo: 1) > 0 {
-                return "requests are under way"
+        state.withLock { state in
+            func pending(_ reason: String, since: Timestamp? = nil) -> PendingWork {
+                PendingWork(subject, reason, for: .project(key.project), queued: since.map { min($0, now)...now })
             }
-            if state.isFetching || state.nextStep(at: now, isBehind: false) != nil { return "events are being queued" }
-            let isNoted = state.unnoted.isEmpty && state.health == state.notedHealth && state.isPauseNoted
-            return isNoted ? nil : "attempts aren't stored yet"
+            if state.isFetching || state.nextStep(at: now, isBehind: false) != nil {
+                return pending("events are being queued")
+            }
+            guard state.health == state.notedHealth, state.isPauseNoted else {
+                return pending("its state isn't stored yet")
+            }
+            // A healthy endpoint rests to keep within a rate limit.
+            let isResting = state.failingSince != nil && state.queue.restsUntil ?? now > now
+            let due = state.queue.oldestDue(at: now, isSending: state.pause == nil && !isResting)
+            // A full queue leaves older events in the history.
+            let isFull = state.hasUnloadedBulk || state.hasUnloadedRare || state.place.all < state.end
+            let oldest = isFull ? nil : (Array(state.unnoted.values) + [due ?? now]).min()
+            if due != nil { return pending("requests are under way", since: oldest) }
+            return state.unnoted.isEmpty ? nil : pending("attempts aren't stored yet", since: oldest)
         }
-        return reason.map { PendingWork(subject, $0, for: .project(key.project)) }
     }
 
     // MARK: Sending
@@ -195,7 +207,7 @@ final class EndpointPost: Sendable {
         state.withLock { state in
             state.queue.finish(sending, delivery)
             state.results.append((delivery, attempt))
-            state.unnoted.insert(delivery.event)
+            state.unnoted[delivery.event] = delivery.queuedAt
             if answer.isSuccess {
                 if answer.isThrottled, let rest = answer.retryAfter { state.queue.rest(until: rest) }
                 guard state.failingSince != nil else { return }
@@ -228,8 +240,8 @@ final class EndpointPost: Sendable {
     /// They are stored.
     func settle() {
         state.withLock { state in
-            if state.isLoading { state.notedWhileLoading.formUnion(state.unnoted) }
-            state.unnoted = Set(state.results.map(\.delivery.event))
+            if state.isLoading { state.notedWhileLoading.formUnion(state.unnoted.keys) }
+            state.unnoted = Dictionary(state.results.map { ($0.delivery.event, $0.delivery.queuedAt) }) { $1 }
         }
     }
 

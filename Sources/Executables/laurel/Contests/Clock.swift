@@ -8,7 +8,10 @@ struct Clock: AsyncParsableCommand {
     @OptionGroup var board: BoardOptions
     @Option(help: "A time such as 2027-01-04T00:00:00Z.") var to: String?
     @Option(help: "A duration such as 90s, 15m, 12h or 7d.", transform: Self.seconds) var advance: Int?
-    @Option(help: "Then wait up to this many seconds for the project's seasons, verifiers, events and webhooks.")
+    @Option(
+        help:
+            "Wait up to this many seconds (60 at most) for the project's verifiers, seasons, events and webhooks. Also works alone."
+    )
     var wait: Int?
 
     func run() async throws {

@@ -58,7 +58,7 @@ struct PeerTransport {
         let peers = CatchUp.Peers(links) {
             directory.members().filter { $0.isPresent && $0.id.number != me }.map { ($0.id.number, $0.title) }
         }
-        let catchUp = CatchUp(jobs, name: "\(context.settings.nodeName)", peers: peers)
+        let catchUp = CatchUp(jobs, name: "\(context.settings.nodeName) (\(NodeID(me)))", peers: peers)
         let settings = try SettingsExchange(context)
         // The handlers call the node itself, so that a forwarded request isn't forwarded again.
         let handlers: [(any PeerHandler)?] = [

@@ -10,7 +10,7 @@ extension Administration {
         do { try await hooks.catchUp(kinds, .seconds(seconds)) } catch let error as NotCaughtUp {
             let pending = error.pending.prefix(6).joined(separator: "; ")
             throw AdminProblem(
-                .notCaughtUp, "After \(seconds) s, \(error.kind.rawValue) hasn't caught up (\(pending)).")
+                .notCaughtUp, "The wait ended before \(error.kind.rawValue) had caught up (\(pending)).")
         }
     }
 }

@@ -28,11 +28,12 @@ package struct CatchUp: PeerHandler {
             Self.init, .text(\.project), .flag(\.isBeforeChange), .count(\.milliseconds, atMost: 3_600_000))
     }
 
-    /// The callers of one project that may wait on one node.
-    package static let waitCountMax = 16
+    /// The callers of one project that may wait on one node, including those that have disconnected.
+    package static let waitCountMax = 64
     private static let operation: PeerOperation = "catch-up-project"
-    /// How long the first call to each node may take. Calls are repeated, so that a node that hangs can leave the cluster.
-    private static let firstTurn = Duration.seconds(2)
+    /// How long one call to another node waits. Calls are repeated, so that a node that hangs can leave the cluster, and
+    /// this one can stop.
+    private static let turn = Duration.seconds(4)
     private static let retryPause = Duration.milliseconds(50)
 
     /// Returns a leaderboard's home, if that is another region.
@@ -53,11 +54,11 @@ package struct CatchUp: PeerHandler {
     }
 
     /// Moves a leaderboard's clock, and then waits for its project's work without starting any. Throws `NotCaughtUp`
-    /// before or after the change, and `ServiceError.overloaded` before it.
+    /// before or after the change, and `TooManyWaits` before it.
     package func wait<Value>(
         for key: LeaderboardKey, seconds: Int, after change: () async throws -> Value
     ) async throws -> Value {
-        try waits.begin(key.project)
+        guard waits.begin(key.project) else { throw TooManyWaits() }
         defer { waits.end(key.project) }
         let deadline = ContinuousClock.now + .seconds(seconds)
         try await wait(for: key, isBeforeChange: true, until: deadline)
@@ -69,25 +70,29 @@ package struct CatchUp: PeerHandler {
     private func wait(for key: LeaderboardKey, isBeforeChange: Bool, until deadline: ContinuousClock.Instant)
         async throws(NotCaughtUp)
     {
-        let left = max(deadline - .now, .zero)
-        let question = Question(
-            project: key.project, isBeforeChange: isBeforeChange, milliseconds: Int(left / .milliseconds(1)))
-        guard let (region, links) = homes(key) else { return try await take(question) }
-        let answer: PeerList<NotCaughtUp>
-        do throws(ServiceError) {
-            answer = try decodeAnswer(
-                await links.call(Self.operation, question.encoded, to: region, within: left + .seconds(2)))
-        } catch {
-            throw NotCaughtUp(kind: .placement, pending: ["region \(region): \(error.text)"])
+        func question(within time: Duration) -> Question {
+            Question(project: key.project, isBeforeChange: isBeforeChange, milliseconds: Int(time / .milliseconds(1)))
         }
-        if let failure = answer.elements.first { throw failure }
+        guard let (region, links) = homes(key) else {
+            return try await take(question(within: max(deadline - .now, .zero)))
+        }
+        try await repeating(until: deadline, inTurnsOf: Self.turn * 2) { time in
+            do throws(ServiceError) {
+                let request = question(within: time).encoded
+                let answer: PeerList<NotCaughtUp> = try decodeAnswer(
+                    await links.call(Self.operation, request, to: region, within: time + .seconds(2)))
+                return answer.elements.first
+            } catch {
+                return NotCaughtUp(kind: .placement, pending: ["region \(region): \(error.text)"])
+            }
+        }
     }
 
     /// The same wait, for another region's caller.
     package func answer(_ operation: PeerOperation, _ request: [UInt8]) async -> [UInt8]? {
         guard operation == Self.operation else { return nil }
         return await carryOut(request) { (question: Question) throws(ServiceError) -> PeerList<NotCaughtUp> in
-            try waits.begin(question.project)
+            guard waits.begin(question.project) else { throw .overloaded(retryAfter: 1) }
             defer { waits.end(question.project) }
             do throws(NotCaughtUp) {
                 try await take(question)
@@ -106,20 +111,26 @@ package struct CatchUp: PeerHandler {
     private func take(_ steps: [CatchUpStep], for project: String?, within time: Duration) async throws(NotCaughtUp) {
         let deadline = ContinuousClock.now + time
         for step in steps {
-            var (turn, earlier) = (Self.firstTurn, [String]())
-            while true {
-                let (begun, left) = (ContinuousClock.now, max(deadline - .now, Duration.milliseconds(1)))
-                let pending = await attempt(step, for: project, within: peers == nil ? left : min(turn, left))
-                if pending.isEmpty { break }
-                // The last call may have been too short to find a reason.
-                if earlier.isEmpty || left >= turn { earlier = pending }
-                guard ContinuousClock.now + Self.retryPause < deadline,
-                    (try? await Task.sleep(for: Self.retryPause)) != nil
-                else {
-                    throw NotCaughtUp(kind: step.kind, pending: earlier)
-                }
-                if begun.duration(to: .now) >= turn { turn *= 2 }
+            try await repeating(until: deadline, inTurnsOf: peers == nil ? time : Self.turn) { time in
+                let pending = await attempt(step, for: project, within: time)
+                return pending.isEmpty ? nil : NotCaughtUp(kind: step.kind, pending: pending)
             }
+        }
+    }
+
+    private func repeating(
+        until deadline: ContinuousClock.Instant, inTurnsOf turn: Duration, _ attempt: (Duration) async -> NotCaughtUp?
+    ) async throws(NotCaughtUp) {
+        var earlier: NotCaughtUp?
+        while true {
+            let left = deadline - .now
+            guard var failure = await attempt(max(min(turn, left), .milliseconds(1))) else { return }
+            // The last call may have been too short to find a reason.
+            if left < turn, let earlier { failure = earlier }
+            if jobs.stopping.isRaised { throw NotCaughtUp(kind: failure.kind, pending: ["the node is stopping"]) }
+            guard ContinuousClock.now + Self.retryPause < deadline, (try? await Task.sleep(for: Self.retryPause)) != nil
+            else { throw failure }
+            earlier = failure
         }
     }
 

@@ -48,6 +48,7 @@ package final class NodeJobs: PeerHandler {
 
     let layout: @Sendable () -> ShardLayout
     private let ownership: Ownership
+    let stopping = StopSignal()
     private let jobs = Mutex<[CatchUpStep: [Job]]>([:])
     /// Other nodes' callers count too, and they don't tell when they give up.
     private let waits = ProjectWaits(countMax: 4 * CatchUp.waitCountMax)
@@ -73,13 +74,16 @@ package final class NodeJobs: PeerHandler {
         add(name, to: step, for: isAwaited) { try await rounds.next(hurrying: $0 == nil) }
     }
 
+    /// Ends all waits, now and later, which would otherwise delay the node's stop.
+    package func stop() { stopping.raise() }
+
     package func answer(_ operation: PeerOperation, _ request: [UInt8]) async -> [UInt8]? {
         guard operation == Self.operation else { return nil }
         return await carryOut(request) { (question: Question) throws(ServiceError) in try await perform(question) }
     }
 
     func perform(_ question: Question) async throws(ServiceError) -> Report {
-        if let project = question.project { try waits.begin(project) }
+        if let project = question.project, !waits.begin(project) { throw .overloaded(retryAfter: 1) }
         defer { if let project = question.project { waits.end(project) } }
         guard let before = await ownership() else { throw .unavailable("it doesn't serve", retryAfter: 1) }
         let (progress, time) = (Progress(), Duration.milliseconds(question.milliseconds))
@@ -95,6 +99,7 @@ package final class NodeJobs: PeerHandler {
                 }
             }
             group.addTask { try? await Task.sleep(for: time) }
+            group.addTask { await self.stopping.wait() }
             await group.next()
             group.cancelAll()
         }
@@ -102,15 +107,23 @@ package final class NodeJobs: PeerHandler {
         return Report(pending: progress.pending.withLock { $0 }, shards: before.intersection(after).sorted())
     }
 
-    /// A subject has caught up once any round leaves nothing of it, so a busy node needn't be idle everywhere at once.
+    /// A subject has caught up once any round leaves nothing of it, or only what was queued after an earlier round. So a
+    /// busy node needn't be idle.
     private func wait(for job: Job, _ project: String?, _ progress: Progress) async throws {
         progress.pending.withLock { $0 = ["\(job.name): its round hasn't ended"] }
         var (subjects, backoff) = (Set<String>?.none, Backoff(Self.pauses))
+        var firstSeen: [String: Timestamp] = [:]
         while true {
             var pending = try await job.attempt(project)
             if let project, case let layout = layout() { pending.removeAll { !$0.concerns(project, in: layout) } }
             if !pending.contains(where: \.subject.isEmpty) {
                 if let subjects { pending.removeAll { !subjects.contains($0.subject) } }
+                pending.removeAll { work in
+                    guard let queued = work.queued else { return false }
+                    let seen = firstSeen[work.subject] ?? queued.upperBound
+                    firstSeen[work.subject] = seen
+                    return queued.lowerBound > seen
+                }
                 if pending.isEmpty { return }
                 subjects = Set(pending.map(\.subject))
             }
@@ -119,23 +132,4 @@ package final class NodeJobs: PeerHandler {
             try await Task.sleep(for: backoff.next(jitter: 0.5))
         }
     }
-}
-
-/// Limits how many callers of each project wait at once.
-final class ProjectWaits: Sendable {
-    private let countMax: Int
-    private let counts = Mutex<[String: Int]>([:])
-
-    init(countMax: Int) { self.countMax = countMax }
-
-    func begin(_ project: String) throws(ServiceError) {
-        let isAdmitted = counts.withLock { counts in
-            guard counts[project] ?? 0 < countMax else { return false }
-            counts[project, default: 0] += 1
-            return true
-        }
-        if !isAdmitted { throw .overloaded(retryAfter: 1) }
-    }
-
-    func end(_ project: String) { counts.withLock { $0[project] = $0[project].flatMap { $0 > 1 ? $0 - 1 : nil } } }
 }

@@ -18,9 +18,11 @@ package struct PendingWork: Hashable, Sendable {
     /// For the operator only: it can name hosts and other tenants.
     package let reason: String
     package let scope: Scope
+    /// For a queue that has taken in everything so far: from when its oldest item was queued, until now.
+    package let queued: ClosedRange<Timestamp>?
 
-    package init(_ subject: String, _ reason: String, for scope: Scope) {
-        (self.subject, self.reason, self.scope) = (subject, reason, scope)
+    package init(_ subject: String, _ reason: String, for scope: Scope, queued: ClosedRange<Timestamp>? = nil) {
+        (self.subject, self.reason, self.scope, self.queued) = (subject, reason, scope, queued)
     }
 
     package init(shard: ShardID, _ reason: String) {

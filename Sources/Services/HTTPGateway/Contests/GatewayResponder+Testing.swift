@@ -33,21 +33,23 @@ extension GatewayResponder {
         }
         let seconds = try query.integer(.seconds, in: 0...1_000_000_000) ?? 0
         let wait = try query.integer(.wait, in: 1...60)
-        var isSet = false
+        var advice = "The clock is unchanged, so you can repeat the request."
         func change() async throws -> Response {
+            // Setting the clock to its own time would still change the leaderboard's version.
+            if wait != nil, start == nil, seconds == 0 { return try await showClock(inquiry, match, query) }
             let set = try await actions.setClock(
                 of: match.leaderboardID(), to: start, advancedBy: seconds, by: inquiry.principal)
-            isSet = true
+            advice = "The clock is set, so wait again without moving it."
             return answer(at: set.position) { $0.member("now", set.value) }
         }
         guard let wait, let catchUp = configuration.catchUp else { return try await change() }
         do {
             return try await catchUp.wait(for: inquiry.key(match), seconds: wait, after: change)
         } catch let error as NotCaughtUp {
-            let advice =
-                isSet
-                ? "The clock is set: to keep waiting, send only wait." : "The clock is unchanged: repeat the request."
-            throw Problem(.notCaughtUp, "After \(wait) s, \(error.kind.rawValue) hasn't caught up. \(advice)")
+            throw Problem(.notCaughtUp, "The wait ended before \(error.kind.rawValue) had caught up. \(advice)")
+        } catch is TooManyWaits {
+            let limit = "A project can have \(CatchUp.waitCountMax) waiting requests on a node."
+            throw Problem(.overloaded, "\(limit) \(advice)", retryAfter: 1)
         }
     }
 

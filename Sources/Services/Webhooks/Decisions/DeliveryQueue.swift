@@ -71,6 +71,15 @@ struct DeliveryQueue {
         return min(limit, [rareTurns.unordered, bulkTurns.unordered].joined().count { $0.at <= now })
     }
 
+    /// When the oldest delivery was queued that is under way or doesn't wait for a retry. A rest doesn't count.
+    ///
+    /// - Parameter isSending: false if only those under way count
+    func oldestDue(at now: Timestamp, isSending: Bool) -> Timestamp? {
+        let turns = [rareTurns.unordered, bulkTurns.unordered].joined()
+        let waiting = Set(turns.filter { !isSending || $0.at > now }.map(\.lane))
+        return lanes.lazy.filter { !waiting.contains($0.key) }.flatMap(\.value).map(\.queuedAt).min()
+    }
+
     mutating func add(_ delivery: Delivery) {
         unwanted.remove(delivery.event)
         guard events.insert(delivery.event).inserted else { return }

@@ -50,6 +50,8 @@ struct RunQueue {
     /// Whether a run is being sent, or is due to be.
     func hasWork(at now: Duration) -> Bool { isSending || entries.contains { $0.dueAt.map { $0 <= now } ?? false } }
 
+    var hasUnsent: Bool { entries.contains { $0.attemptCount == 0 } }
+
     /// Takes the shard's list, and keeps what it knows of those runs, including their order.
     mutating func replace(with pending: [Entry]) {
         let (known, listed) = (Set(entries.map(\.id)), Set(pending.map(\.id)))

@@ -145,8 +145,8 @@ package actor RunSender: Service {
     private func isBehind(_ key: LeaderboardKey, _ board: Board) -> Bool {
         guard board.backlog != nil, board.endpoint != nil, let game = games[key.project] else { return false }
         guard let endpoint = verifier(of: board, key, in: game) else { return game.standings == nil }
-        if let rest = game.rests[endpoint.id], rest > clock.now() { return false }
-        return board.listed != board.backlog || board.queue.hasWork(at: clock.uptime())
+        if board.listed != board.backlog || board.queue.hasUnsent { return true }
+        return (game.rests[endpoint.id].map { $0 <= clock.now() } ?? true) && board.queue.hasWork(at: clock.uptime())
     }
 
     private func update(_ found: [RunBacklog]) -> [WebhookSender.Work] {

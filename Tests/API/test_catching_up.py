@@ -202,7 +202,7 @@ class OneNode(CatchingUpTest):
             leading = pool.submit(keep_leading)
             try:
                 self.do("chat", f"POST /v1/leaderboards/cup/{NEXT_WEEK}")
-                self.assertIn("has ended", str(self.receiver.messages["/limited"]))
+                self.assertIn("has ended", str(self.receiver.messages["/limited?wait=true"]))
             finally:
                 is_done.set()
             leading.result()

@@ -64,8 +64,8 @@ class RunResults(BoardTest):
             self.node.restart(orderly=orderly)
             self.assertEqual(self.claim("ann"), "season_not_final")
         self.decide(run, "accept")
-        # A search that had to load the level rests before its next pass.
-        self.node.catch_up("due_work")
+        # A search that had to load the level rests before its next pass. A project's own wait covers that too.
+        self.do("POST /clock", wait=60)
         self.assertEqual(self.do("GET /result", **DAY, dimension="track:alps")["state"], "settled")
         self.assertEqual(self.claim("ann"), "gold")
         self.assertEqual(self.do("POST /rewards/ann/claim", dimension="track:alps", **DAY)["reward"], "yeti")

@@ -160,7 +160,7 @@ extension OpenNode {
         let runSender = RunSender(
             sender, service: service, logger: context.logger,
             backlogs: { await node.ownRunBacklogs().filter { directory.openProject($0.leaderboard.project) != nil } },
-            dueWork: { await node.pendingDueWork() },
+            dueWork: { await node.pendingDueWork(of: $0) },
             // An older database may name a verifier that was deleted because it can't be trusted.
             isOnHold: { watch.hasLostChanges },
             decide: { run, verdict, key, endpoint in

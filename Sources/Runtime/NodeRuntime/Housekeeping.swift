@@ -32,7 +32,7 @@ struct Housekeeping: Sendable {
                     let deadline = environment.clock.uptime() + .milliseconds(250)
                     for shard in others { await shard.searchLeaders(until: deadline) }
                     for shard in others { await shard.sweepValues(until: deadline) }
-                    await round?.end(leaving: shards.pendingWork())
+                    if let round { await round.end(leaving: shards.pendingWork(of: round.projects)) }
                 }
             }
             group.addTask {

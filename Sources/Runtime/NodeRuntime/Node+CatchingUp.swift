@@ -24,7 +24,9 @@ extension Node {
     }
 
     /// The due work that the shards of this node have now.
-    package func pendingDueWork() async -> [PendingWork] { await environment.table.all.pendingWork() }
+    package func pendingDueWork(of projects: Set<String>?) async -> [PendingWork] {
+        await environment.table.all.pendingWork(of: projects)
+    }
 
     package func addJobs(to jobs: NodeJobs) {
         let rounds = environment.rounds
@@ -68,16 +70,21 @@ extension Node {
 
 extension [ShardActor] {
     /// The due work of the shards that this node owns.
-    func pendingWork() async -> [PendingWork] { await inspect { $0.pendingWork }.flatMap(\.self) }
+    ///
+    /// - Parameter projects: those that somebody waits for, or nil for all. The result may name others too.
+    func pendingWork(of projects: Set<String>?) async -> [PendingWork] {
+        await inspect { $0.pendingWork(of: projects) }.flatMap(\.self)
+    }
 }
 
 extension ShardActor {
-    fileprivate var pendingWork: [PendingWork] {
+    fileprivate func pendingWork(of awaited: Set<String>?) -> [PendingWork] {
         guard role == .owner, modulus != nil else { return [] }
         guard mayDoOwnWork, !state.isLent else { return [PendingWork(shard: id, "it doesn't take writes")] }
         // A season that a request has just ended is over a millisecond later.
         let now = environment.clock.now().advanced(by: .milliseconds(2))
         let projects = shard.projectsWithDueWork(at: now).union(leaderSearches.keys)
+            .union(shard.projectsWithRestingChecks(among: awaited, at: now))
         let own = projects.map { PendingWork(project: $0, "a leaderboard has work left") }
         return own
             + (hasOtherDueWork ? [PendingWork("shard \(id)", "it is freeing expired data", for: .noProject)] : [])

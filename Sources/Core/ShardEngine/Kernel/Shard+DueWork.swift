@@ -39,18 +39,31 @@ extension Shard {
     /// Whether the last call of `doDueWork` has left something.
     package var isDueWorkLeft: Bool { !usage.residents.dueQueue.isEmpty }
 
-    /// The projects for which `doDueWork` has something to do, now or after a rest of up to a minute. Visits every
-    /// leaderboard, unless nothing is due by then.
+    /// The projects for which `doDueWork` has something to do. Visits every leaderboard, unless nothing is due.
     package func projectsWithDueWork(at now: Timestamp) -> Set<String> {
+        guard hasDueWork(at: now) else { return [] }
+        return Set(leaderboards.values.lazy.filter { self.nextDue(of: $0) ?? .never <= now }.map(\.key.project))
+    }
+
+    /// The projects with a check of runs that is due after a rest of up to a minute.
+    ///
+    /// - Parameter projects: those whose leaderboards it may visit; nil for all
+    package func projectsWithRestingChecks(among projects: Set<String>?, at now: Timestamp) -> Set<String> {
         let soon = now.advanced(by: .seconds(60))
-        guard hasDueWork(at: soon) else { return [] }
-        var projects: Set<String> = []
-        for residency in leaderboards.values {
-            guard let due = nextDue(of: residency), due <= soon else { continue }
-            let isResting = if case .resident(let leaderboard) = residency { leaderboard.awaitsRunCheck } else { false }
-            if due <= now || isResting { projects.insert(residency.key.project) }
+        guard mayHaveDueWork(at: soon) else { return [] }
+        func isResting(_ residency: Residency?) -> Bool {
+            guard case .resident(let leaderboard)? = residency, leaderboard.awaitsRunCheck else { return false }
+            return nextDue(of: .resident(leaderboard)) ?? .never <= soon
         }
-        return projects
+        guard let projects else { return Set(leaderboards.values.filter { isResting($0) }.map(\.key.project)) }
+        return projects.filter { project in
+            var isFound = false
+            numbers.forEach(of: project, from: .behind(id: nil)) { _, number in
+                isFound = isResting(leaderboards[number])
+                return !isFound
+            }
+            return isFound
+        }
     }
 
     /// The pieces to load for the next call of `doDueWork`.

@@ -19,12 +19,14 @@ package final class JobRounds: Sendable {
 
     /// Waits for the next round, and returns what it has left undone. Throws if the task is cancelled.
     ///
-    /// - Parameter hurrying: whether to end the loop's pause
-    package func next(hurrying: Bool) async throws(CancellationError) -> [PendingWork] {
+    /// - Parameters:
+    ///   - hurrying: whether to end the loop's pause
+    ///   - project: the only one that the caller cares about
+    package func next(hurrying: Bool, for project: String? = nil) async throws(CancellationError) -> [PendingWork] {
         let (answers, answer) = AsyncStream<[PendingWork]>.makeStream()
         let (number, wakeups) = state.withLock { state in
             state.waiterCount += 1
-            state.waiters[state.waiterCount] = JobRound.Waiter(answer: answer, isHurrying: hurrying)
+            state.waiters[state.waiterCount] = JobRound.Waiter(answer: answer, isHurrying: hurrying, project: project)
             return (state.waiterCount, state.wakeups)
         }
         defer { state.withLock { $0.waiters[number] = nil } }
@@ -66,6 +68,7 @@ package final class JobRound: Sendable {
     fileprivate struct Waiter {
         let answer: AsyncStream<[PendingWork]>.Continuation
         let isHurrying: Bool
+        let project: String?
     }
 
     private let waiters: [Waiter]
@@ -75,6 +78,11 @@ package final class JobRound: Sendable {
 
     /// Whether the operator waits, so that the job shouldn't put anything off.
     package var isHurried: Bool { waiters.contains { $0.isHurrying } }
+
+    /// The projects that the callers care about. Nil for all.
+    package var projects: Set<String>? {
+        waiters.contains { $0.project == nil } ? nil : Set(waiters.compactMap(\.project))
+    }
 
     package func note(_ work: PendingWork) { pending.withLock { $0.append(work) } }
 

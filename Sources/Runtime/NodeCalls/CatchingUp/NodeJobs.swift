@@ -71,7 +71,7 @@ package final class NodeJobs: PeerHandler {
         _ name: String, _ rounds: JobRounds, to step: CatchUpStep,
         for isAwaited: @escaping @Sendable (String) -> Bool = { _ in false }
     ) {
-        add(name, to: step, for: isAwaited) { try await rounds.next(hurrying: $0 == nil) }
+        add(name, to: step, for: isAwaited) { try await rounds.next(hurrying: $0 == nil, for: $0) }
     }
 
     /// Ends all waits, now and later, which would otherwise delay the node's stop.

@@ -66,7 +66,7 @@ package actor RunSender: Service {
     private let sender: WebhookSender?
     private let courier: RunCourier?
     private let backlogs: @Sendable () async -> [RunBacklog]
-    private let dueWork: @Sendable () async -> [PendingWork]
+    private let dueWork: @Sendable (_ projects: Set<String>?) async -> [PendingWork]
     private let isOnHold: @Sendable () -> Bool
     private let warn: Warn
     private let clock = SystemClock()
@@ -89,7 +89,8 @@ package actor RunSender: Service {
     ///   - isOnHold: whether all endpoints count as paused
     package init(
         _ sender: WebhookSender?, service: any LeaderboardService, logger: Logger,
-        backlogs: @escaping @Sendable () async -> [RunBacklog], dueWork: @escaping @Sendable () async -> [PendingWork],
+        backlogs: @escaping @Sendable () async -> [RunBacklog],
+        dueWork: @escaping @Sendable (_ projects: Set<String>?) async -> [PendingWork],
         isOnHold: @escaping @Sendable () -> Bool,
         decide: @escaping Decide, warn: @escaping Warn
     ) {
@@ -132,7 +133,7 @@ package actor RunSender: Service {
         for (project, game) in games where game.requestCount > 0 {
             round.note(PendingWork(project: project, "a verifier has yet to respond"))
         }
-        for work in await dueWork() { round.note(work) }
+        for work in await dueWork(round.projects) { round.note(work) }
         let found = await backlogs()
         for project in noting.union(results.keys) {
             round.note(PendingWork(project: project, "attempts aren't stored yet"))

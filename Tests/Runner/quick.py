@@ -114,7 +114,7 @@ def main() -> int:
     plan = plan_for_module(module) if module else plan_for_test(test)
     if not plan.targets and not plan.files:
         problem = f"There is no module {module}." if module else f"There is no suite {test}." if test else "Name a module or a test."
-        sys.exit(f"{problem} Examples:\n  make quick MODULE=RankTrees\n  make quick MODULE=ShardEngine TEST=ErasureTests\n"
+        sys.exit(f"{problem} Examples:\n  make quick MODULE=RankTrees\n  make quick MODULE=ShardEngine TEST=HidingTests\n"
                  "  make quick TEST=test_friends")
     try:
         for command in installations(plan):

@@ -83,7 +83,7 @@ package final class GossipMembership: ClusterMembership, PeerDirectory, Service 
     /// Waits for 200 ms. If a fail-over is near, it returns as soon as a node's standing changes.
     private func rest() async throws {
         let view = view()
-        guard view.expectsFailover else { return try await Task.sleep(for: .milliseconds(200)) }
+        guard view.expectsFailover else { return try await SystemClock().sleep(atMost: .milliseconds(200)) }
         for _ in 0..<20 {
             try await Task.sleep(for: .milliseconds(10))
             if await gossip.standings.contains(where: { $0.key != me && $0.value != view.standing(of: $0.key) }) {

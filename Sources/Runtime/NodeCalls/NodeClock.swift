@@ -12,6 +12,13 @@ package protocol NodeClock: Sendable {
     func randomNumber() -> UInt64
     /// Waits; returns early when the task is cancelled.
     func sleep(for duration: Duration) async throws
+
+    /// The pause of a loop that polls. It may end early, so that such loops wake together (`Ticks`).
+    func sleep(atMost interval: Duration) async throws
+}
+
+extension NodeClock {
+    package func sleep(atMost interval: Duration) async throws { try await sleep(for: interval) }
 }
 
 /// The machine's clock and randomness. In a node, the calendar doesn't follow an unconfirmed jump (`ClockGuard`).
@@ -29,4 +36,6 @@ package struct SystemClock: NodeClock {
     package func randomNumber() -> UInt64 { UInt64.random(in: .min ... .max) }
 
     package func sleep(for duration: Duration) async throws { try await Task.sleep(for: duration) }
+
+    package func sleep(atMost interval: Duration) async throws { try await Ticks.sleep(atMost: interval) }
 }

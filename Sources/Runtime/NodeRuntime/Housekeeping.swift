@@ -112,7 +112,7 @@ struct Housekeeping: Sendable {
 
     private func every(_ interval: Duration, _ body: () async -> Void) async throws {
         while true {
-            try await environment.clock.sleep(for: interval)
+            try await environment.clock.sleep(atMost: interval)
             await body()
         }
     }

@@ -10,6 +10,8 @@ package struct AccessClock: Sendable {
     package let uptime: @Sendable () -> MonotonicTime
     /// Waits; returns early when the task is cancelled.
     package let sleep: @Sendable (Duration) async throws -> Void
+    /// The pause of a loop that polls, which may end early (`Ticks`).
+    private(set) var pause: @Sendable (Duration) async throws -> Void
 
     package init(
         now: @escaping @Sendable () -> Timestamp, uptime: @escaping @Sendable () -> MonotonicTime,
@@ -18,20 +20,25 @@ package struct AccessClock: Sendable {
         self.now = now
         self.uptime = uptime
         self.sleep = sleep
+        pause = sleep
     }
 
     /// Runs a step after each interval, until the task is cancelled or the service shuts down.
     func every(_ interval: Duration, _ step: @escaping @Sendable () async -> Void) async {
         await cancelWhenGracefulShutdown {
-            while (try? await sleep(interval)) != nil, !Task.isCancelled { await step() }
+            while (try? await pause(interval)) != nil, !Task.isCancelled { await step() }
         }
     }
 
     /// The clocks of this machine.
-    package static let system = AccessClock(
-        now: { Timestamp(milliseconds: WallClock.now) },
-        uptime: { MonotonicTime(nanoseconds: NIODeadline.now().uptimeNanoseconds) },
-        sleep: { try await Task.sleep(for: $0) })
+    package static let system: AccessClock = {
+        var clock = AccessClock(
+            now: { Timestamp(milliseconds: WallClock.now) },
+            uptime: { MonotonicTime(nanoseconds: NIODeadline.now().uptimeNanoseconds) },
+            sleep: { try await Task.sleep(for: $0) })
+        clock.pause = { try await Ticks.sleep(atMost: $0) }
+        return clock
+    }()
 }
 
 extension Timestamp {

@@ -55,7 +55,7 @@ final class ClockMonitor: Service {
                 if await readLog() { nextSurvey = WallClock.uptime + Self.surveyIntervalMilliseconds }
                 await consultWitnesses()
             }
-        } while (try? await Task.sleep(for: .milliseconds(nextSurvey == .min ? 100 : 1000))) != nil
+        } while (try? await Ticks.sleep(atMost: .milliseconds(nextSurvey == .min ? 100 : 1000))) != nil
     }
 
     /// Returns false while the node is recovering.

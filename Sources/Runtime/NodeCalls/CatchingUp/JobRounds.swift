@@ -45,11 +45,11 @@ package final class JobRounds: Sendable {
         state.withLock { $0.waiters.isEmpty ? nil : JobRound(Array(exchange(&$0.waiters, with: [:]).values)) }
     }
 
-    /// Like `clock.sleep`, but a caller can end it.
+    /// Like `clock.sleep(atMost:)`, but a caller can end it.
     package func pause(for time: Duration, on clock: any NodeClock) async throws {
         let failure = Mutex<(any Error)?>(nil)
         await wakeup.wait {
-            do { try await clock.sleep(for: time) } catch is CancellationError where Task.isCancelled {
+            do { try await clock.sleep(atMost: time) } catch is CancellationError where Task.isCancelled {
                 throw CancellationError()
             } catch {
                 failure.withLock { $0 = error }

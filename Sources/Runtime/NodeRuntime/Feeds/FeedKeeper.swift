@@ -84,7 +84,9 @@ final class FeedKeeper: Sendable {
                     if exchange(&isFirst, with: false) { await bookmarks.removeFile() }
                     round.take()?.end(leaving: reading.pending)
                     let rest = begun + Self.pause - environment.clock.uptime()
-                    if !hasMore, rest > .zero { try? await rounds.pause(for: rest, on: clock) }
+                    // A whole interval ends on the next tick, which is when an idle feed's rest would end.
+                    let pause = rest > Self.pause * 0.9 ? Self.pause : rest
+                    if !hasMore, rest > .zero { try? await rounds.pause(for: pause, on: clock) }
                     // The places have moved, so the reading starts again.
                     if try await spool?.deliver(to: self) == true { break }
                 }

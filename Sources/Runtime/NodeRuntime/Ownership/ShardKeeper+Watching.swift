@@ -62,7 +62,7 @@ extension ShardKeeper {
             } else {
                 lostSight(of: place)
             }
-            try? await environment.clock.sleep(for: Self.askingInterval)
+            try? await environment.clock.sleep(atMost: Self.askingInterval)
         }
     }
 

@@ -172,7 +172,7 @@ actor ShardKeeper {
                 for pace in environment.ownership?.lanes.paces ?? [] { pace.expire(at: now) }
                 if !notes.isEmpty { cluster.membership.publish(notes) }
                 cluster.membership.tell(reachesLog: cluster.logs.indices.allSatisfy(reachesLog))
-                try? await environment.clock.sleep(for: view.expectsFailover ? Self.interval / 4 : Self.interval)
+                try? await environment.clock.sleep(atMost: view.expectsFailover ? Self.interval / 4 : Self.interval)
             }
         }
     }

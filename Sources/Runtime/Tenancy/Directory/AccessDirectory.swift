@@ -202,7 +202,7 @@ package final class AccessDirectory: Service {
 
     private func keepFresh() async {
         var isWell = true
-        while (try? await clock.sleep(configuration.interval)) != nil, !Task.isCancelled {
+        while (try? await clock.pause(configuration.interval)) != nil, !Task.isCancelled {
             do throws(ControlError) {
                 try await refresh()
                 if !isWell { logger.notice("the control database is available again") }

@@ -1,4 +1,5 @@
 internal import Admission
+internal import AsyncIO
 internal import Leaderboards
 internal import ShardModel
 internal import Synchronization
@@ -61,7 +62,7 @@ extension ClusterLimits {
     }
 
     private func every(_ interval: Duration, _ step: () async -> Void) async {
-        while (try? await Task.sleep(for: interval)) != nil { await step() }
+        while (try? await Ticks.sleep(atMost: interval)) != nil { await step() }
     }
 
     private func tick(_ peers: any LimitPeers) {

@@ -27,7 +27,7 @@ package final class CrossingFinisher: Service {
     package func run() async {
         await cancelWhenGracefulShutdown { [self] in
             await withDiscardingTaskGroup { group in
-                while (try? await Task.sleep(for: .milliseconds(250))) != nil {
+                while (try? await SystemClock().sleep(atMost: .milliseconds(250))) != nil {
                     for intent in await self.overdue() where self.claim(intent) {
                         group.addTask { await self.finish(intent) }
                     }

@@ -9,7 +9,7 @@ extension ShardKeeper {
     /// Keeps the marks of a log's shards current, and checks them after the start and after each outage of the log.
     func keepMarks(of place: Int) async {
         guard let marks = cluster.marks else { return }
-        while (try? await environment.clock.sleep(for: Self.markInterval)) != nil, !Task.isCancelled {
+        while (try? await environment.clock.sleep(atMost: Self.markInterval)) != nil, !Task.isCancelled {
             let shards = shards(of: place)
             await marks.advance(to: shards)
             let due = marks.due

@@ -22,8 +22,9 @@ struct Patrol {
 
     /// Sleeping workers are nearly always idle, so they are woken only once in this many rounds.
     private static let sleeperRounds = 8
-    /// No thread spins in a process that has used less processor time since the last round.
-    private static let quietMicroseconds = 10_000
+    /// A process that has used less processor time since the last round is idle. A thread that spins with so little is
+    /// still found, in a round for sleepers.
+    private static let quietMicroseconds = 50_000
 
     init(_ loops: [any EventLoop]) { self.loops = loops.map { ($0, Heartbeat()) } }
 

@@ -363,6 +363,9 @@ let staticLibraries: [String] = [
     "-lswiftSynchronization", "-lswiftCore", "-lstdc++", "-lm", "--end-group", "--no-export-dynamic",
 ].flatMap { ["-Xlinker", $0] }
 
+/// Each start reads 200,000 relocations, which take 4 MB unless they are packed. That needs glibc 2.36, as in Debian 12.
+let packedRelocations: [String] = isPackage ? [] : ["-Xlinker", "-z", "-Xlinker", "pack-relative-relocs"]
+
 for target in modules + loadTools + tests {
     // Checks of exclusive access cost a twentieth of a command's time, so only debug builds have them. Tests link the
     // same modules as the programs, so that everything is compiled once.
@@ -379,7 +382,8 @@ for target in modules + loadTools + tests {
         // With Swift's libraries in the program, calls to them are shorter, and it runs where Swift isn't installed.
         // `--static-swift-stdlib` would also apply to the tests, and Swift Testing has no static library.
         release.append("-static-stdlib")
-        target.linkerSettings = [.unsafeFlags(["-static-stdlib"] + staticLibraries, .when(configuration: .release))]
+        let linking = ["-static-stdlib"] + staticLibraries + packedRelocations
+        target.linkerSettings = [.unsafeFlags(linking, .when(configuration: .release))]
     } else if target.isTest || target.name.hasSuffix("Support") || target.name == "PortConformance" {
         // Optimising test code takes longer than running it, and a separate job for the module would expand macros twice.
         release += ["-Onone", "-Xfrontend", "-gnone", "-no-emit-module-separately-wmo"]

@@ -53,13 +53,28 @@ package struct SystemTimeZones: Sendable {
 
     /// Nil for a folder too.
     private static func zone(at path: String) -> ZoneTransitions? {
-        FileManager.default.contents(atPath: path).flatMap { ZoneTransitions(tzif: Array($0)) }
+        contents(at: path).flatMap { ZoneTransitions(tzif: $0) }
+    }
+
+    /// There are hundreds of small files, and `FileManager` takes several times as long for each.
+    private static func contents(at path: String) -> [UInt8]? {
+        let file = open(path, O_RDONLY | O_CLOEXEC)
+        guard file >= 0 else { return nil }
+        defer { close(file) }
+        var status = stat()
+        guard fstat(file, &status) == 0, status.st_mode & S_IFMT == S_IFREG else { return nil }
+        let bytes = [UInt8](unsafeUninitializedCapacity: status.st_size) { bytes, count in
+            count = max(0, read(file, bytes.baseAddress, status.st_size))
+        }
+        return bytes.count == status.st_size ? bytes : nil
     }
 
     /// Reads the version, and old names such as `Canada/Pacific`, whose files some systems leave out.
     private mutating func readIndex() {
-        guard let index = FileManager.default.contents(atPath: "\(directory)/tzdata.zi") else { return }
-        for line in Array(index).split(separator: 0x0A) where "#L".utf8.contains(line[line.startIndex]) {
+        guard let index = Self.contents(at: "\(directory)/tzdata.zi") else { return }
+        for start in index.indices where start == 0 || index[start - 1] == 0x0A {
+            guard index[start] == UInt8(ascii: "#") || index[start] == UInt8(ascii: "L") else { continue }
+            let line = index[start...].prefix { $0 != 0x0A }
             let words = line.split(separator: 0x20).map { String(decoding: $0, as: UTF8.self) }
             guard words.count == 3 else { continue }
             if words[1] == "version" { version = words[2] }

@@ -12,6 +12,8 @@
 __attribute__((constructor)) static void fix_thresholds(void) {
     mallopt(M_MMAP_THRESHOLD, 4 << 20);
     mallopt(M_TRIM_THRESHOLD, 4 << 20);
+    // A thread's arena grows by a system call for each page beyond this. Pages take memory only when they are used.
+    mallopt(M_TOP_PAD, 2 << 20);
 }
 
 void intrinsic_return_freed(void) { malloc_trim(0); }

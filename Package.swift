@@ -29,7 +29,7 @@ let system: [Target] = [
 ]
 
 let modules: [Target] = [
-    target("Sources/Core/Admission", "Leaderboards"),
+    target("Sources/Core/Admission", "CIntrinsics", "Leaderboards"),
     target("Sources/Core/Billing", "Cryptography", "Formats", "Leaderboards", "PageParts"),
     target("Sources/Core/ClusterTopology", "DequeModule", "Leaderboards", "Randomness"),
     target("Sources/Core/Codecs", "CNghttp2", "CQREncode", "CZlib", "DequeModule", "NIOCore"),

@@ -21,6 +21,10 @@ void intrinsic_return_freed(void) { malloc_trim(0); }
 void intrinsic_return_freed(void) {}
 #endif
 
+void *intrinsic_allocate_zeros(size_t byte_count) { return calloc(1, byte_count); }
+
+void intrinsic_free_zeros(void *memory) { free(memory); }
+
 enum { HUGE_PAGE_BYTES = 2 << 20, PAGE_BYTES_MAX = 64 << 10 };
 
 // Stored in the block's first bytes.

@@ -1,3 +1,4 @@
+internal import CIntrinsics
 internal import Leaderboards
 internal import Synchronization
 
@@ -9,9 +10,26 @@ extension RateTable {
 
         let places: Mutex<Places>
 
-        /// - Parameter capacity: a power of two, at least `bucketSize`
-        init(capacity: Int) { places = Mutex(Places(capacity: capacity)) }
+        /// - Parameter range: its part of the memory: a power of two, at least `bucketSize`
+        init(_ range: Range<Int>, of memory: Memory) { places = Mutex(Places(range, of: memory)) }
+    }
 
+    /// All places, as one block of zeros. The system provides its pages when they are first written, so a node with
+    /// few callers neither fills nor holds the whole table.
+    ///
+    /// Sendable because each segment uses only its own part, under its lock.
+    final class Memory: @unchecked Sendable {
+        let places: UnsafeMutableBufferPointer<Place>
+        let owners: UnsafeMutableBufferPointer<UInt16>
+
+        init(capacity: Int) {
+            let placeBytes = capacity * MemoryLayout<Place>.stride
+            guard let start = intrinsic_allocate_zeros(placeBytes + 2 * capacity) else { fatalError("out of memory") }
+            places = .init(start: start.bindMemory(to: Place.self, capacity: capacity), count: capacity)
+            owners = .init(start: (start + placeBytes).bindMemory(to: UInt16.self, capacity: capacity), count: capacity)
+        }
+
+        deinit { intrinsic_free_zeros(places.baseAddress) }
     }
 
     struct Place {
@@ -21,16 +39,20 @@ extension RateTable {
     }
 
     /// Invariant: a bucket has each identity at most once.
-    struct Places {
-        var all: [Place]
+    ///
+    /// Sendable because only its segment's lock reaches it.
+    struct Places: @unchecked Sendable {
+        let all: UnsafeMutableBufferPointer<Place>
         var displacedCount: UInt64 = 0
 
         /// Beside the places, which they would pad to 32 bytes.
-        private var owners: [UInt16]
+        private let owners: UnsafeMutableBufferPointer<UInt16>
+        private let memory: Memory
 
-        init(capacity: Int) {
-            all = [Place](repeating: Place(), count: capacity)
-            owners = [UInt16](repeating: 0, count: capacity)
+        init(_ range: Range<Int>, of memory: Memory) {
+            all = .init(rebasing: memory.places[range])
+            owners = .init(rebasing: memory.owners[range])
+            self.memory = memory
         }
 
         /// The place of the identity, and the one that it would get: the place that has been free for the longest time,

@@ -52,7 +52,8 @@ package final class RateTable: Sendable {
         let segmentCount = min(
             Self.segmentCountAccepted.clamping(segmentCount).roundedUpToPowerOfTwo, capacity / Segment.bucketSize)
         self.capacity = capacity
-        segments = (0..<segmentCount).map { _ in Segment(capacity: capacity / segmentCount) }
+        let (memory, size) = (Memory(capacity: capacity), capacity / segmentCount)
+        segments = (0..<segmentCount).map { Segment($0 * size..<($0 + 1) * size, of: memory) }
     }
 
     /// - Parameter cost: n for a batch of n updates. 0 only asks, and is always allowed
@@ -116,7 +117,7 @@ package final class RateTable: Sendable {
     /// The number of identities in debt. Examines every place, one segment after the other: for a gauge, not for a
     /// request.
     package func liveCount(now: MonotonicTime) -> Int {
-        segments.reduce(0) { $0 + $1.places.withLock { $0.all }.count { $0.arrival > now.nanoseconds } }
+        segments.reduce(0) { $0 + $1.places.withLock { $0.all.count { $0.arrival > now.nanoseconds } } }
     }
 
     private func segment(of identity: RateIdentity) -> Segment {

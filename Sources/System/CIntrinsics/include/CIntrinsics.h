@@ -49,6 +49,10 @@ static inline __attribute__((always_inline)) size_t intrinsic_word_span16(const 
     return intrinsic_leading16(intrinsic_within16(lanes | 0x20, 'a', 'z') | intrinsic_within16(lanes, '-', '-'));
 }
 
+/// `calloc` and `free`. The pages of a large block take no memory until they are written.
+void *intrinsic_allocate_zeros(size_t byte_count);
+void intrinsic_free_zeros(void *memory);
+
 /// Decodes unpadded Base64 with the URL alphabet into `count * 3 / 4` bytes. Returns false unless the text is canonical.
 _Bool intrinsic_decode_base64url(const void *text, size_t count, void *bytes);
 

@@ -9,7 +9,7 @@ enum Repetitions {
     static func match(in text: UnsafeRawBufferPointer) -> RuleMatch? {
         guard text.count >= noticedByteCount else { return nil }
         var longest = 0..<0
-        for period in 1...periodMax where mayRepeat(text, period: period) {
+        for period in 1...periodMax where longest.count < text.count && mayRepeat(text, period: period) {
             // From `start` on, each byte equals the one a period before.
             var (start, index) = (0, period)
             while index <= text.count {

@@ -207,7 +207,8 @@ class Cluster(Standalone):
         with empty.with_suffix(".lock").open("w") as lock:
             fcntl.flock(lock, fcntl.LOCK_EX)
             if not empty.exists():
-                run(self.tools / "initdb", "--auth=trust", "--encoding=UTF8", "--no-sync", "-U", "postgres", empty, cwd="/", user=user)
+                options = ["--auth=trust", "--encoding=UTF8", "--no-sync", "--wal-segsize=1", "-U", "postgres"]
+                run(self.tools / "initdb", *options, empty, cwd="/", user=user)
         run("cp", "-aT", empty, self.folder / "postgres")
         self.resume_postgres()
 

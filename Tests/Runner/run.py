@@ -82,6 +82,8 @@ def main() -> int:
     os.environ.pop("NODE_EXTRA_CA_CERTS", None)
     # NATS, SeaweedFS and Prometheus have small heaps here, which Go would collect all the time.
     os.environ.setdefault("GOGC", "400")
+    # They also have little to do, and a second thread would mostly look for work.
+    os.environ.setdefault("GOMAXPROCS", "1")
     durations: dict[str, float] = json.loads(DURATIONS.read_text())
     suites = sorted(chosen_suites(options), key=lambda suite: -durations.get(suite.name, math.inf))
     if not suites:

@@ -42,7 +42,7 @@ class Init(unittest.TestCase):
     def test_bad_input_is_explained_and_writes_nothing(self) -> None:
         for arguments, message in [
                 ([*HOSTS[:2], DATABASE], "three hosts"), (HOSTS, "--postgres"), ([*HOSTS, "--postgres=@none"], "can't be read"),
-                (["fd00::1", "fd00:0::1", "fd00::2", DATABASE], "twice"), ([*HOSTS, DATABASE + "?ssl=true"], "unknown option"),
+                (["fd00::1", "fd00:0::1", "fd00::2", DATABASE], "twice"), ([*HOSTS, DATABASE + "?tls=true"], "unknown option"),
                 *(([*HOSTS, DATABASE, extra], message) for extra, message in {
                     HOSTS[0]: "twice", "root@one": "isn't a host", "one:22": "isn't a host", "../one": "isn't a host",
                     "127.0.0.256": "isn't a host", "::1": "IPv6", "--set=shard=4": "no such setting", "--set=shards": "key=value",

@@ -20,7 +20,10 @@ struct PostgresAccessTests {
         } catch { return error }
     }
 
-    @Test(arguments: ["sslmode=verify-full", "sslmode=verify-ca", "sslmode=require", "sslmode=prefer"])
+    @Test(arguments: [
+        "sslmode=verify-full", "sslmode=verify-ca", "sslmode=require", "sslmode=prefer",
+        "sslmode=require&channel_binding=require",
+    ])
     func `A store connects with TLS`(_ options: String) async throws {
         #expect(try await outcome(options) == nil)
     }

@@ -70,7 +70,10 @@ struct PostgresURLTests {
 
     @Test(arguments: [
         "", "control", "mysql://h/d", "postgres://h", "postgres://h/", "postgres://h/a/b", "postgres://h:0/d",
-        "postgres://u:p@h/d?sslmode=maybe", "postgres://u:secret@h/d?options=-c", "postgres://u:se#cret@h/d",
+        "postgres://u:p@h/d?sslmode=maybe", "postgres://u:secret@h/d?options=-c", "postgres://u:secret%zz@h/d",
+        "postgres://h/d?service=other", "postgres://u:se?cret@h/d",
+        "postgres://h/d?password=a&secret=b", "host=h dbname=d",
+        "postgres://u:a/b?secret=c@h/d",
         "postgres://h:99999/d", "postgres://a:1,b:x/d", "postgres://a,/d", "postgres://h/d?port=0",
         "postgres://a,b/d?target_session_attrs=standby",
     ])
@@ -78,6 +81,40 @@ struct PostgresURLTests {
         #expect { try PostgresConfiguration(url: url) } throws: { error in
             error is PostgresURLError && !"\(error)".contains("secret") && !"\(error)".contains("cret@")
         }
+    }
+
+    @Test func `Several servers without ports leave the port to libpq`() throws {
+        #expect(try PostgresConfiguration(url: "postgres://a,b/d").parameters["port"] == nil)
+    }
+
+    @Test func `An unknown option is named`() {
+        #expect(throws: PostgresURLError("has the unknown option 'pgbouncer'")) {
+            try PostgresConfiguration(url: "postgres://u:p@h/d?ssl=true&sslmode=require&pgbouncer=true")
+        }
+    }
+
+    @Test(arguments: [
+        ("postgresql://u@h/d?sslmode=require&channel_binding=require", "channel_binding='require'"),
+        ("postgres://h/d?connect_timeout=15", "connect_timeout='15'"), ("postgres://h/d", "connect_timeout='3'"),
+        ("postgres://h/d?sslrootcert=system&sslmode=require", "sslmode='require'"),
+        ("postgres://h/d?sslrootcert=system", "sslrootcert='\(PostgresConfiguration.systemCertificates)'"),
+        ("postgres://localhost/d?hostaddr=10.0.0.1", "sslmode='verify-full'"),
+    ])
+    func `The options of libpq reach it`(_ url: String, _ part: String) throws {
+        #expect(try PostgresConfiguration(url: url, defaults: PostgresDefaults()).connectionText.contains(part))
+    }
+
+    @Test(arguments: [
+        ("postgres://u:p@ss@h/d", "password", "p@ss"), ("postgres://u:p#ss@h/d", "password", "p#ss"),
+        ("postgres://[fe80::1%eth0]:1/d", "host", "fe80::1%eth0"),
+        ("postgres://[fe80::1%2512]/d", "host", "fe80::1%12"),
+        ("postgres://h/d?&sslcert=/a=b&&", "sslcert", "/a=b"),
+        ("postgres://h/d?application_name", "application_name", ""),
+        ("postgres://u@:7/d", "port", "7"),
+    ])
+    func `Characters that can mean only one thing need no escape`(_ url: String, _ name: String, _ value: String) throws
+    {
+        #expect(try PostgresConfiguration(url: url, defaults: PostgresDefaults()).parameters[name] == value)
     }
 
     @Test func `A printed configuration never contains its password`() throws {

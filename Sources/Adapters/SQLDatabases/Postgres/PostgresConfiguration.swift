@@ -28,11 +28,19 @@ package struct PostgresConfiguration: Sendable {
     package init(url: String) throws(PostgresURLError) { try self.init(url: url, defaults: .ofProcess()) }
 
     init(url: String, defaults: PostgresDefaults) throws(PostgresURLError) {
-        parameters = try Self.parameters(of: url)
-        host = parameters["host"] ?? defaults.host ?? defaults.hostAddress ?? ""
-        let isHere = Self.isHere(host) && Self.isHere(defaults.hostAddress ?? "")
+        parameters = try PostgresURL.parameters(of: url)
+        try Self.check(parameters)
+        parameters["application_name"] = parameters["application_name"] ?? "laurel"
+        let address = parameters["hostaddr"] ?? defaults.hostAddress ?? ""
+        host = parameters["host"] ?? defaults.host ?? address
+        let isHere = Self.isHere(host) && Self.isHere(address)
         if parameters["sslmode"] == nil, defaults.tlsMode == nil, !isHere { parameters["sslmode"] = "verify-full" }
         let mode = parameters["sslmode"] ?? defaults.tlsMode ?? ""
+        // libpq knows this value only from version 16. Anybody can get a certificate that the system trusts, so the
+        // name must be verified too.
+        if mode == "verify-full", parameters["sslrootcert"] ?? defaults.rootCertificates == "system" {
+            parameters["sslrootcert"] = Self.systemCertificates
+        }
         if mode.hasPrefix("verify-"), parameters["sslrootcert"] == nil {
             // Without this, libpq would fail if the user has no file of their own.
             parameters["sslrootcert"] = defaults.rootCertificates ?? Self.systemCertificates
@@ -55,29 +63,21 @@ package struct PostgresConfiguration: Sendable {
 
     static let systemCertificates = "/etc/ssl/certs/ca-certificates.crt"
     private static let tlsModes = ["disable", "allow", "prefer", "require", "verify-ca", "verify-full"]
-    private static let options = [
-        "sslmode", "sslrootcert", "sslcert", "sslkey", "host", "port", "application_name", "target_session_attrs",
+    /// Options of libpq that a URL can't have, with the reasons.
+    private static let refusedOptions: KeyValuePairs<String, String> = [
+        "options": "Laurel chooses the settings of its sessions", "client_encoding": "Laurel always uses UTF8",
+        "replication": "Laurel needs ordinary connections", "service": "Laurel reads only the one in PGSERVICE",
     ]
 
-    private static func parameters(of url: String) throws(PostgresURLError) -> [String: String] {
-        guard let parts = URLParts(url), ["postgres", "postgresql"].contains(parts.scheme) else {
-            throw PostgresURLError("is not of the form postgres://user:password@host:port/database")
-        }
-        var parameters: [String: String] = ["application_name": "laurel"]
-        parameters["host"] = parts.host
-        parameters["port"] = parts.port
-        parameters["user"] = parts.user
-        parameters["password"] = parts.password
-        guard let database = parts.path, !database.contains("/") else {
+    private static func check(_ parameters: [String: String]) throws(PostgresURLError) {
+        guard let database = parameters["dbname"], !database.isEmpty, !database.contains("/") else {
             throw PostgresURLError("does not name a database")
         }
-        parameters["dbname"] = database
-        for (name, value) in parts.options {
-            guard options.contains(name) else {
-                throw PostgresURLError(
-                    "has the unknown option '\(name)'; supported are \(options.joined(separator: ", "))")
-            }
-            parameters[name] = value
+        for (name, reason) in refusedOptions where parameters[name] != nil {
+            throw PostgresURLError("has the option '\(name)', but \(reason)")
+        }
+        if let hosts = parameters["host"], hosts.hasPrefix(",") || hosts.hasSuffix(",") || hosts.contains(",,") {
+            throw PostgresURLError("has an empty host in its list")
         }
         for port in parameters["port"]?.split(separator: ",") ?? [] where !(1...65_535 ~= Int(port) ?? 0) {
             throw PostgresURLError("has an invalid port")
@@ -88,14 +88,7 @@ package struct PostgresConfiguration: Sendable {
         if let mode = parameters["sslmode"], !tlsModes.contains(mode) {
             throw PostgresURLError("has an sslmode other than \(tlsModes.joined(separator: ", "))")
         }
-        return parameters
     }
-}
-
-package struct PostgresURLError: Error, Hashable, CustomStringConvertible {
-    package let description: String
-
-    init(_ problem: String) { description = "the database's URL \(problem)" }
 }
 
 extension PostgresConfiguration: CustomStringConvertible, CustomReflectable {

@@ -213,18 +213,16 @@ internal import Leaderboards
 extension PostgresConfiguration {
     /// The connection string for libpq.
     var connectionText: String {
-        var parameters = parameters
-        parameters["client_encoding"] = "UTF8"
-        parameters["connect_timeout"] = String(connectTimeoutSeconds)
-        // After a fail-over the old primary may answer first.
-        parameters["target_session_attrs"] = parameters["target_session_attrs"] ?? "primary"
-        // To notice a network that drops everything.
-        parameters["keepalives_idle"] = "10"
-        parameters["keepalives_interval"] = "3"
-        parameters["keepalives_count"] = "3"
-        parameters["tcp_user_timeout"] = "10000"
-        // No options, not even those of `PGOPTIONS`.
-        parameters["options"] = ""
+        let defaults = [
+            "connect_timeout": String(connectTimeoutSeconds),
+            // After a fail-over the old primary may answer first.
+            "target_session_attrs": "primary",
+            // To notice a network that drops everything.
+            "keepalives_idle": "10", "keepalives_interval": "3", "keepalives_count": "3", "tcp_user_timeout": "10000",
+            // Whatever `PGCLIENTENCODING` and `PGOPTIONS` say.
+            "client_encoding": "UTF8", "options": "",
+        ]
+        let parameters = parameters.merging(defaults) { own, _ in own }
         return parameters.sorted { $0.key < $1.key }.map { key, value in
             "\(key)='\(value.replacing("\\", with: "\\\\").replacing("'", with: "\\'"))'"
         }.joined(separator: " ")

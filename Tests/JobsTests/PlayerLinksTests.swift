@@ -8,13 +8,10 @@ struct PlayerLinksTests {
     private let login = Array("_club:ann".utf8)
     private let guest = Array("_guest:1".utf8)
 
-    @Test func aLoginKeepsItsOwnIDInAnOlderRegion() async throws {
-        let service = try await TwoProjects()
-        let links = PlayerLinks(service, project: "a")
+    @Test func aLoginStandsForItsGuest() async throws {
+        let links = PlayerLinks(try await TwoProjects(), project: "a")
         _ = try await links.link(login, to: guest, generation: 0)
         #expect(try await links.player(login, on: "race") == guest)
-        service.fail(reads: .unknownOperation)
-        #expect(try await links.player(login, on: "race") == login)
     }
 
     @Test(arguments: [1, Bans.bannedCountMax / 2]) func linksLeaveHalfOfTheBansToModerators(count: Int) async throws {

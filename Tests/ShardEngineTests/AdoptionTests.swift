@@ -57,10 +57,9 @@ struct AdoptionTests {
         #expect(shard.usage["p"]?.adoptions.caseCount == 2 * Adoptions.caseCountMax)
     }
 
-    @Test("The inherited bans of deleted copies make room for new ones", arguments: [2, 3])
-    func inheritedLimit(revision: Int) throws {
+    @Test("The inherited bans of deleted copies make room for new ones")
+    func inheritedLimit() throws {
         let shard = Shard(id: ShardID(0))
-        shard.limitWrites(toRevision: revision)
         let users = (0..<Adoptions.caseCountMax / 4).map { Array("\($0)".utf8) }
         for number in 1...6 {
             var record = shard.makeRecord(at: Timestamp(milliseconds: Int64(number)))
@@ -70,7 +69,7 @@ struct AdoptionTests {
             shard.adoptions.inherit(admitted, under: copy, into: &record)
             #expect(shard.adoptions.hides(users[0], under: copy))
             #expect(try #require(shard.usage["p"]).adoptions.inheritedCount <= Adoptions.caseCountMax)
-            #expect(admitted.hasOrigins == (revision == 3))
+            #expect(admitted.hasOrigins)
         }
     }
 

@@ -54,14 +54,9 @@ struct DimensionValueTests {
 
     @Test("What older nodes left is counted and freed, except for the values of sealed seasons")
     func playerValues() throws {
-        harness.shard.limitWrites(toRevision: 2)
-        try harness.enter("ann", 1, attributes: [("clan", "owls")])
-        try closeDay()
-        try harness.enter("ann", 1, attributes: [("clan", "bats")])
+        // Ann was one of the owls when the day closed. Then she joined the bats, and the clans 3 to 70.
+        try harness.continueRecording("uncounted-values-revision-2")
         let before = harness.shard.usage(of: "p").holdings.storedBytes
-        for number in 3...70 { try harness.enter("ann", 1, attributes: [("clan", "\(number)")]) }
-        #expect(try harness.commit { $0.dimensionValues.sweep(1, into: &$1) } == false)
-        #expect(harness.shard.usage(of: "p").holdings.storedBytes == before)
         try restart()
         try harness.load(harness.shard.missingAltogether)
         try harness.sweepValues()
@@ -88,13 +83,11 @@ struct DimensionValueTests {
         try expectConsistency()
     }
 
-    @Test("Older nodes never get a definition that lists values")
-    func olderNodes() throws {
+    @Test("A definition keeps the values that it lists")
+    func listedValues() throws {
         var definition = LeaderboardDefinition(columns: [Examples.column()], dimensions: ["clan", "land"])
         (definition.allowedValues, definition.attachmentByteCountMax) = (["land": ["no", "se"]], 0)
         #expect(try LeaderboardDefinition.decode(definition.encoded) == definition)
-        harness.shard.limitWrites(toRevision: 2)
-        #expect(harness.create(LeaderboardKey(project: "p", id: "b"), definition).refusal == .objection(.olderNodes))
     }
 
     @Test("The operation keeps its bytes")

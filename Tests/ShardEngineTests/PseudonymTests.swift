@@ -17,9 +17,13 @@ struct PseudonymTests {
         let (cluster, key) = (project.cluster, project.board)
         try project.change(key) { try $0.setClock(of: key, to: nil, advancedBy: .seconds(86_400), into: &$1) }
         cluster.backup = cluster.home[0].payloads
-        cluster[key].shard.limitWrites(toRevision: revision)
+        let note = Note.erasedMember(
+            named: try cluster[key].shard.resident(key, at: project.now).members.nextPlaceholder)
         try project.perform(.erasure)
-        cluster[key].shard.limitWrites(toRevision: 3)
+        if revision == 2 {
+            // It wrote a note without a generation.
+            try project.change(key) { $0.note(note, ErasedMember(), in: try $0.resident(key, at: $1.time), &$1) }
+        }
         let pseudonym = try #require(try places(in: project).first).pseudonym
         try project.change(key) { try $0.setHidden(true, key, user: pseudonym, into: &$1) }
         try project.perform(operation)

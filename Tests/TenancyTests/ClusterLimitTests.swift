@@ -10,7 +10,6 @@ import Testing
 /// Four gatekeepers with the same project, whose reports are function calls.
 private final class Nodes: Sendable {
     struct Peers: LimitPeers {
-        let readOwners = true
         let node: UInt64
         let nodes: Nodes
 

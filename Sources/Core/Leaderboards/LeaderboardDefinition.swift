@@ -112,11 +112,6 @@ package struct LeaderboardDefinition: Hashable, Sendable {
     /// Whether it lists values or limits attachments, which needs log revision 3.
     package var restrictsScores: Bool { !allowedValues.isEmpty || attachmentByteCountMax != nil }
 
-    /// Whether nodes that know only log revision 2 can't read it.
-    package var needsRevision3: Bool {
-        restrictsScores || contest.standings != nil || contest.runs != nil || contest.rewards.involveLevels
-    }
-
     /// The time of the leaderboard's clock at a real time. Scores and seasons go by it.
     package func time(at now: Timestamp) -> Timestamp {
         Timestamp(milliseconds: now.milliseconds &+ clockOffsetMilliseconds)

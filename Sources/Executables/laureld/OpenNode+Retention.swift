@@ -50,9 +50,8 @@ extension OpenNode {
         let trimmer = HistoryTrimmer(history, logger: context.logger) { [warnings] in try await warnings?.post($0) }
         let writes = writes(to: history)
         return job("history trimming", every: .seconds(writes == nil ? 3 : 1), state: HistoryTrimmer.Progress()) {
-            [control, node, share] progress in
-            // An older node's replay wouldn't notice the missing scores.
-            guard node.clusterSupports(revision: 3), await control.watch.allowsDeleting() else { return }
+            [control, share] progress in
+            guard await control.watch.allowsDeleting() else { return }
             try await trimmer.trim(control.customers, &progress, at: SystemClock().now(), in: await share())
         }
         .resting(until: writes) { $0.isPending ? nil : Self.restTime }

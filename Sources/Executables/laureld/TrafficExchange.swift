@@ -38,7 +38,6 @@ struct TrafficExchange: PeerHandler {
         report.isComplete = parts.count > nodes.count
         if report.players.isEmpty { return report }
         do {
-            guard service.clusterSupports(revision: 3) else { throw ServiceError.unknownOperation }
             let request = RestoreStepRequest(ErasureList.key(of: project.text), .readLastErasures)
             let page = try ErasureList.Page.decode(try await service.apply(request).value.bytes)
             report.players.removeAll {

@@ -58,15 +58,11 @@ package protocol SortedSetService: Sendable {
 
     func readiness() async -> Readiness
 
-    /// Whether all running nodes of this region read a `LogRevision`. Ask before using what it introduced.
-    func clusterSupports(revision: Int) -> Bool
-
     /// The way to the nodes that own what this one doesn't; nil if there are no others.
     var routing: (any ShardRouting)? { get }
 }
 
 extension SortedSetService {
-    package func clusterSupports(revision: Int) -> Bool { true }
     package var routing: (any ShardRouting)? { nil }
     package func enqueue(_ work: any JointWork) { work.decline() }
     package var placesVersion: UInt64 { 0 }

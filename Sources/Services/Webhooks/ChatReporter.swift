@@ -65,7 +65,7 @@ struct ChatReporter {
     }
 
     private func levelTitle() async throws -> String? {
-        guard let value = data.string(at: "value"), leaderboards.supportsLevels else { return nil }
+        guard let value = data.string(at: "value") else { return nil }
         var query = LevelQuery(limit: 1)
         (query.dimension, query.prefix, query.readsRankings) = (data.string(at: "dimension"), value, false)
         let page = try await unlessRefused { try await leaderboards.answer(LevelsQuestion(key, query)) }

@@ -17,7 +17,7 @@ import Testing
 struct UpgradeTests {
     @Test(
         "A node that joins one from before the last release stops, says why and writes nothing",
-        arguments: ["0.1.0", "0.2.0", "0.2.0+1"])
+        arguments: ["0.1.0", "0.2.0", "0.2.0+1", "0.2.0+2"])
     func joinsOutdatedNode(version: String) async throws {
         let place = ClusterPlace(shardCount: 1)
         let member = place.member(1)
@@ -33,12 +33,12 @@ struct UpgradeTests {
         let (place, said) = (ClusterPlace(shardCount: 1), KeptLog(.error))
         let members = (1...2).map { place.member($0, logger: said.logger) }
         let (first, key) = (members[0], LeaderboardKey.spread(over: 1)[0])
-        first.membership.versions.withLock { $0[NodeID(2)] = "0.2.0+2" }
+        first.membership.versions.withLock { $0[NodeID(2)] = "0.3.0+3" }
         try await place.run(members) {
             try await place.pass { await members.owner(of: key) != nil }
             await place.pass(.seconds(65))
-            #expect(first.node.clusterSupports(revision: 2) && !first.node.clusterSupports(revision: 3))
-            first.membership.versions.withLock { $0[NodeID(2)] = "0.2.0" }
+            #expect(first.node.clusterSupports(revision: 3) && !first.node.clusterSupports(revision: 4))
+            first.membership.versions.withLock { $0[NodeID(2)] = "0.2.0+2" }
             await place.pass(.seconds(5))
             #expect(said.lines.filter { $0.contains("which is too old") }.count == 1)
             #expect(await first.node.readiness() == .ready)

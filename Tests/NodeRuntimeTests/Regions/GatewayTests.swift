@@ -72,7 +72,6 @@ private struct Introducing: PeerHandler {
     func answer(_ operation: PeerOperation, _ request: [UInt8]) async -> [UInt8]? {
         switch operation {
         case .regionGreeting: PeerAnswer(.success(RegionGreeting(region: "us", epoch: 7))).encoded
-        case .regionViewers: PeerAnswer(.success(true)).encoded
         default: nil
         }
     }

@@ -8,7 +8,7 @@ import Testing
 struct GoldenBytesTests {
     @Test("Every operation is encoded as in the last release")
     func operations() throws {
-        #expect(try StoredExamples.written().payloads == RecordedLog("every-operation-revision-2").payloads)
+        #expect(try StoredExamples.written().payloads == RecordedLog("every-operation-revision-3").payloads)
     }
 
     @Test("Records of older versions replay to the same state")

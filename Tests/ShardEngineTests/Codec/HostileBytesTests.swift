@@ -1,8 +1,9 @@
 import Leaderboards
-import ShardEngine
 import ShardModel
 import TestSupport
 import Testing
+
+@testable import ShardEngine
 
 /// Damaged or forged bytes lead to an error, never to a trap or to a wrong state.
 @Suite("Hostile bytes")
@@ -73,9 +74,9 @@ struct HostileBytesTests {
             _ = try harness.submit(SubmissionBatch([plain]))
             harness.commit()
             let records = harness.payloads.count
-            // Otherwise a former leader could follow the outcome.
-            harness.shard.limitWrites(toRevision: 2)
-            guard try harness.submit(SubmissionBatch([plain]))[0].rank != nil else { continue }
+            let outcome = try harness.submit(SubmissionBatch([plain]))[0]
+            // A former leader would follow the outcome.
+            guard outcome.rank != nil, !outcome.changesLead else { continue }
             harness.commit()
             // With some operators the second submission changes nothing, which is logged all the same.
             guard harness.payloads.count == records + 1 else { continue }

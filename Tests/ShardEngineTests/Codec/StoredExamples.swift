@@ -26,7 +26,6 @@ enum StoredExamples {
     /// Runs the commands behind those records.
     static func written() throws -> ShardHarness {
         let harness = ShardHarness(at: Timestamp(seconds: 1_792_929_600))
-        harness.shard.limitWrites(toRevision: 2)
         func commit() {
             harness.commit()
             harness.now = harness.now.advanced(by: .seconds(1))

@@ -23,11 +23,4 @@ struct ClearingTests {
     func canary() {
         #expect(!ConformanceRun.violations(of: ClanSample(), clearedDuring: .export, isCarried: true).isEmpty)
     }
-
-    @Test("A clear is refused while older nodes run")
-    func olderNodes() throws {
-        let project = try TestProject("game", in: TestCluster())
-        project.cluster[project.board].shard.limitWrites(toRevision: 2)
-        #expect(throws: Refusal.objection(.olderNodes)) { try project.clear(ClearCommand()) }
-    }
 }

@@ -112,12 +112,6 @@ struct RunTicketTests {
         }
     }
 
-    @Test("Runs are refused while older nodes run")
-    func olderNodes() throws {
-        project.cluster[project.board].shard.limitWrites(toRevision: 2)
-        #expect(throws: Refusal.objection(.olderNodes)) { try project.setRunRule(RunRule()) }
-    }
-
     private func objection(to ticket: String) throws -> Objection? {
         do { try project.redeem(ticket) } catch Refusal.objection(let objection) { return objection }
         return nil

@@ -32,19 +32,4 @@ struct MovedUploadTests {
             old = new
         }
     }
-
-    @Test("A region with older nodes keeps its table as it is")
-    func olderRegion() throws {
-        let project = try TestProject("p", in: TestCluster())
-        let (old, new) = (project.cluster.home[0], TestCluster().home[0])
-        new.shard.limitWrites(toRevision: 2)
-        try new.commit { $0.uploads.apply($0.log(UploadOperation(upload: "p/u", line: 9), into: &$1)) }
-        let before = new.shard.uploads.table.encoded
-        let move = try old.commit { try $0.beginMove(of: project.board, from: "r1", to: "r2", into: &$1) }
-        let parcels = try MigrationSet.parcels(for: move, in: old.checkpointedManifest(), settings: old.settings)
-        #expect(parcels.last?.uploads == [], "an older node would replace its table with them")
-        try new.receive(parcels, from: old, attempt: 0)
-        #expect(new.shard.uploads.table.encoded == before)
-        #expect(try new.replayed().stateHash() == new.stateHash())
-    }
 }

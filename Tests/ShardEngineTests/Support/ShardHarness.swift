@@ -2,6 +2,7 @@ import Leaderboards
 import RankTrees
 import ShardEngine
 import ShardModel
+import Testing
 
 /// A shard and what a node provides for it, on one thread: a clock, a log of records and a store of checkpoints.
 final class ShardHarness {
@@ -90,6 +91,14 @@ final class ShardHarness {
         self.init(at: Examples.start)
         for payload in try RecordedLog(name).payloads { try replay(payload) }
         now = shard.time
+    }
+
+    /// Applies the records of a recorded log that follow the harness's own.
+    func continueRecording(_ name: String) throws {
+        let recorded = try RecordedLog(name).payloads
+        try #require(recorded.starts(with: payloads))
+        for payload in recorded.dropFirst(payloads.count) { try replay(payload) }
+        now = max(now, shard.time)
     }
 
     /// Applies a record that another owner has written.

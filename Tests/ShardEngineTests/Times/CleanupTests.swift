@@ -46,10 +46,9 @@ struct CleanupTests {
         #expect(harness.shard.quotas.usageProblems() == [])
     }
 
-    @Test("Many expired members are forgotten in steps, unless an older node reads the log", arguments: [2, 3])
-    func departed(revision: Int) throws {
+    @Test("Many expired members are forgotten in steps")
+    func departed() throws {
         let harness = makeHarness(idleDays: 1)
-        harness.shard.limitWrites(toRevision: revision)
         for batch in 0..<33 {
             let entrants = (0..<500).map { Entrant(user: "m\(batch)-\($0)", score: [.integer(Int64($0))]) }
             _ = try harness.submit(SubmissionBatch(entrants))
@@ -63,7 +62,7 @@ struct CleanupTests {
         #expect(try leaderboard(harness).members.table.count == 16_501)
         try endDay(harness)
         let left = try leaderboard(harness).members.table.count
-        #expect(revision == 2 ? left == 1 : left > 14_000)
+        #expect(left > 14_000)
         // This member returns before the cleanup reaches them.
         try harness.enter("m32-499", 1)
         harness.commit()

@@ -64,12 +64,10 @@ struct SeasonUsageTests {
         try verify()
     }
 
-    @Test("Seasons count only when no older node reads the log")
-    func olderNodes() throws {
-        harness.shard.limitWrites(toRevision: 2)
-        try backfill(1...69)
+    @Test("Seasons that an earlier release didn't count are counted with the next one")
+    func uncounted() throws {
+        try harness.continueRecording("uncounted-seasons-revision-2")
         #expect(storedBytes < 10_000)
-        harness.shard.limitWrites(toRevision: 3)
         try backfill(70...70)
         #expect(storedBytes > 2 * 62 * 2048)
         try verify()

@@ -11,7 +11,7 @@ extension Shard {
     func startCleanupIfLarge(of leaderboard: Leaderboard, into record: inout RecordBuilder) {
         let members = leaderboard.members
         let size = max(members.hasDays ? members.table.slotCapacity : 0, members.attachments?.serials.count ?? 0)
-        guard size > Leaderboard.ExpiryScan.stepCountMax, !leaderboard.isCleaningUp, mayWrite(revision: 3) else {
+        guard size > Leaderboard.ExpiryScan.stepCountMax, !leaderboard.isCleaningUp else {
             return
         }
         setNote(Note.cleanup, [], in: leaderboard, &record)
@@ -19,7 +19,7 @@ extension Shard {
 
     /// Takes the next step if the record has room. Returns 1 if a cleanup was under way, otherwise 0.
     func continueCleanup(of leaderboard: Leaderboard, into record: inout RecordBuilder) -> Int {
-        guard leaderboard.isCleaningUp, mayWrite(revision: 3) else { return 0 }
+        guard leaderboard.isCleaningUp else { return 0 }
         guard record.hasRoomForDueWork, record.hasRoom(for: Self.cleanupByteCountMax + 1024) else { return 1 }
         let members = leaderboard.members
         let departed = leaderboard.nextDeparted(byteCountMax: Self.cleanupByteCountMax)

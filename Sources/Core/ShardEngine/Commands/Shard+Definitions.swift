@@ -12,7 +12,6 @@ extension Shard {
         try propose(.creation(key), into: &record)
         let problems = definition.problems()
         if !problems.isEmpty { throw .invalidDefinition(problems) }
-        try requireSupport(for: definition)
         try requireRoomForLeaderboard(in: key.project)
         try quotas.requireBudget(forLeaderboard: key)
         try quotas.requireNoExcess(in: key.project)
@@ -40,7 +39,6 @@ extension Shard {
         if current.isPlainSet { throw .immutable(field: "definition of a plain sorted set") }
         let problems = definition.problems()
         if !problems.isEmpty { throw .invalidDefinition(problems) }
-        try requireSupport(for: definition)
         let moved = current.eventsMoved(by: definition)
         try checkUnchanged(current, definition, except: moved)
         for event in moved { try checkDates(of: event, in: leaderboard, at: record.time) }
@@ -76,10 +74,6 @@ extension Shard {
         }
         // The rest is for notes about leagues, groups and snapshots.
         try record.reserve(count + settings.records.scoreByteCountMax)
-    }
-
-    func requireSupport(for definition: LeaderboardDefinition) throws(Refusal) {
-        if definition.needsRevision3, !mayWrite(revision: 3) { throw .objection(.olderNodes) }
     }
 
     /// Numbers are never used twice. The last ones are left for what has begun already.

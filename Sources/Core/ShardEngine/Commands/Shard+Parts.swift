@@ -23,23 +23,21 @@ extension Shard {
             copy.version = leaderboard.definition.version
             copy.attributes = UnsafeRawBufferPointer(start: nil, count: 0)
             copy.requestKey = UnsafeRawBufferPointer(start: nil, count: 0)
-            copy.hasLevelEvents = mayWrite(revision: 3)
+            copy.hasLevelEvents = true
             // First, so that the outcome and its events know that the player is hidden.
             if let member = whole.members.table.find(operation.user), whole.members.isHiddenHere(member) {
                 copyMarks(whole.members.localMarks(of: member), of: operation.user, to: leaderboard, into: &record)
             }
             try enter(copy, into: leaderboard, outcome: &outcome, &record)
-            if copy.hasLevelEvents {
-                if outcome.changesLead { announceLeaders(after: outcome, of: copy.user, in: leaderboard, &record) }
-                // A part lacks the closed seasons in which it had no run.
-                if outcome.windows.count < overall.windows.count {
-                    let own = outcome.windows
-                    outcome.windows = overall.windows.compactMap { season in
-                        own.first { $0.window == season.window } ?? (season.isLate ? season : nil)
-                    }
+            if outcome.changesLead { announceLeaders(after: outcome, of: copy.user, in: leaderboard, &record) }
+            // A part lacks the closed seasons in which it had no run.
+            if outcome.windows.count < overall.windows.count {
+                let own = outcome.windows
+                outcome.windows = overall.windows.compactMap { season in
+                    own.first { $0.window == season.window } ?? (season.isLate ? season : nil)
                 }
-                overall.levels.append(LevelOutcome(dimension: part.dimension, value: part.value, outcome: outcome))
             }
+            overall.levels.append(LevelOutcome(dimension: part.dimension, value: part.value, outcome: outcome))
         }
     }
 

@@ -350,7 +350,7 @@ extension Shard {
         defer { if let work { record.work += leaderboard.members.seasonWork &- work } }
         if !operation.attributes.isEmpty { try groups.changeGroups(before: operation, in: leaderboard, into: &record) }
         // The receipt follows the parts, so that a retry gets their outcomes too.
-        let defersReceipt = hasParts && !operation.requestKey.isEmpty && mayWrite(revision: 3)
+        let defersReceipt = hasParts && !operation.requestKey.isEmpty
         let requestKey = operation.requestKey
         if defersReceipt { operation.requestKey = UnsafeRawBufferPointer(start: nil, count: 0) }
         if mayHaveNotes, !leaderboard.kind.isPart, let checker = leaderboard.members.reviews?.checker {

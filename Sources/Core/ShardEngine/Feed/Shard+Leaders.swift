@@ -115,14 +115,14 @@ extension Shard {
 
     /// Completes the change of leader that was just logged.
     func nameFormerLeader(_ user: [UInt8]?, window: String?, _ record: inout RecordBuilder) {
-        guard let user, mayWrite(revision: 3), record.hasSpareRoom else { return }
+        guard let user, record.hasSpareRoom else { return }
         begin(.formerLeader, in: &record)
         FormerLeaderOperation(user: user, window: window).write(to: &record.writer)
     }
 
     private func announcesLeaders(of leaderboard: Leaderboard) -> Bool {
         guard leaderboard.kind == .part else { return leaderboard.kind.policy.events == .always }
-        return mayWrite(revision: 3) && leaderboard.key.announcedLevel != nil
+        return leaderboard.key.announcedLevel != nil
     }
 
     private func announce(

@@ -37,7 +37,7 @@ extension Shard {
     /// Drops some request counters of API keys, the longest idle first. Operation 82 has just the name of one.
     func dropKeyAccounts(of project: String, beyond keptCount: Int, into record: inout RecordBuilder) {
         var accounts = usage.keyAccounts(of: project)
-        guard accounts.count > keptCount, mayWrite(revision: 3) else { return }
+        guard accounts.count > keptCount else { return }
         accounts = accounts.sorted { ($0.reportedAt, $0.project) < ($1.reportedAt, $1.project) }
         for account in accounts.dropLast(keptCount).prefix(64) where record.hasSpareRoom {
             begin(.dropKeyAccount, in: &record)

@@ -41,7 +41,7 @@ struct HoldingsExchange: PeerHandler, Service {
             while true {
                 var cursors: [UInt64: HoldingsCursor] = [:]
                 for _ in 0..<Self.roundCount {
-                    node.shareQuotas(withPeers: node.clusterSupports(revision: 3) ? peers.count : 0)
+                    node.shareQuotas(withPeers: peers.count)
                     try await rounds.pause(for: .seconds(1), on: SystemClock())
                     let round = rounds.begin()
                     if await node.lacksHoldings() { cursors = await fetch(after: cursors, bulkhead, round) }

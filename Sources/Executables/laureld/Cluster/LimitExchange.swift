@@ -12,9 +12,6 @@ struct LimitExchange: LimitPeers, PeerHandler, Service {
     let membership: GossipMembership
     let links: any PeerLinks
     let timeout: Duration
-    let supports: @Sendable (_ revision: Int) -> Bool
-
-    var readOwners: Bool { supports(3) }
 
     private static let operation: PeerOperation = "limit-reports"
 

@@ -51,7 +51,7 @@ struct PeerTransport {
         let limits = gatekeeper.cluster.map {
             LimitExchange(
                 limits: $0, node: me, membership: directory, links: links,
-                timeout: .milliseconds(cluster.leaseMilliseconds), supports: { node.clusterSupports(revision: $0) })
+                timeout: .milliseconds(cluster.leaseMilliseconds))
         }
         let holdings = HoldingsExchange(node: node, membership: directory, links: links, logger: context.logger)
         jobs.add("fetching quota usage", holdings.rounds, to: .reading)

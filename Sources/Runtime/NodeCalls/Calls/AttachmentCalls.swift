@@ -86,7 +86,7 @@ package struct AttachmentInheritanceRequest: LeaderboardChange, Hashable, FieldC
         async throws(ServiceError)
     {
         var request = Self(key: key, strike: strike, read: EntryAttachment())
-        while let next = try await service.run(request, ignoring: { $0 == .unknownOperation }), next.bytes != nil {
+        while case let next = try await service.apply(request).value, next.bytes != nil {
             request.read = next
         }
     }

@@ -2,7 +2,7 @@ package import Leaderboards
 package import ShardEngine
 package import ShardModel
 
-/// Clears a leaderboard, or undoes that. Needs `LogRevision` 3.
+/// Clears a leaderboard, or undoes that.
 package struct ClearRequest: LeaderboardChange, Hashable, FieldCoded {
     package static let operation: PeerOperation = "clear"
     package static let fullTrash = ServiceError.refused(Clearing.fullTrash)
@@ -27,7 +27,7 @@ package struct ClearRequest: LeaderboardChange, Hashable, FieldCoded {
     package static let layout = Layout(Self.init, .value(\.key), .value(\.command))
 }
 
-/// Lists the copies of a leaderboard that an undo can bring back, the latest first. Needs `LogRevision` 3.
+/// Lists the copies of a leaderboard that an undo can bring back, the latest first.
 package struct ClearedCopiesQuestion: LeaderboardQuestion, Hashable, FieldCoded {
     package static let operation: PeerOperation = "cleared-copies"
 
@@ -40,8 +40,4 @@ package struct ClearedCopiesQuestion: LeaderboardQuestion, Hashable, FieldCoded 
     }
 
     package static let layout = Layout(Self.init, .value(\.key))
-}
-
-extension LeaderboardService {
-    package var supportsClearing: Bool { clusterSupports(revision: 3) && !hasOlderRegions }
 }

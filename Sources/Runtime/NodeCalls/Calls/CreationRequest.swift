@@ -46,17 +46,9 @@ extension LeaderboardDefinition {
 }
 
 extension LeaderboardService {
-    /// Whether all nodes can read a definition that `needsRevision3`.
-    package var canRestrictScores: Bool { clusterSupports(revision: 3) && !hasOlderRegions }
-
-    package func requireSupport(for definition: LeaderboardDefinition) throws(ServiceError) {
-        if definition.needsRevision3, !canRestrictScores { throw .refused(.objection(.olderNodes)) }
-    }
-
     package func create(
         _ key: LeaderboardKey, _ definition: LeaderboardDefinition
     ) async throws(ServiceError) -> Positioned<LeaderboardDescription> {
-        try requireSupport(for: definition)
         return try await apply(CreationRequest(key, definition))
     }
 }

@@ -49,7 +49,6 @@ package struct DeviceRequest: LeaderboardChange, FieldCoded {
     package var key: LeaderboardKey { LeaderboardKey(directoryOf: project) }
 
     package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> Bool {
-        guard shard.mayWrite(revision: 3) else { throw .objection(.olderNodes) }
         let accounts = shard.accounts
         let state = accounts.accountState(of: user, in: project)
         // A guest who has returned with a login keeps their devices when it is unlinked.
@@ -84,7 +83,6 @@ package struct DeviceKeyRequest: LeaderboardChange, FieldCoded {
     package var key: LeaderboardKey { LeaderboardKey(directoryOf: project) }
 
     package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> Bool {
-        guard shard.mayWrite(revision: 3) else { throw .objection(.olderNodes) }
         guard let new else { return try shard.accounts.retireKeys(in: project, into: &record) }
         try shard.accounts.rotate(to: new, in: project, into: &record)
         return true

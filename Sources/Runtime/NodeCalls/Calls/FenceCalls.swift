@@ -95,28 +95,22 @@ extension LeaderboardService {
         async throws(ServiceError)
         -> Positioned<Change.Answer>
     {
-        if accountGeneration != nil || sender != nil, clusterSupports(revision: 3) {
-            do throws(ServiceError) {
-                return try await apply(SessionChange(generation: accountGeneration, sender: sender, change: change))
-            } catch {
-                guard error == .unknownOperation else { throw error }
-            }
+        if accountGeneration != nil || sender != nil {
+            return try await apply(SessionChange(generation: accountGeneration, sender: sender, change: change))
         }
         return try await apply(change)
     }
 
-    /// See `ErasureFences.perform`. Waits for a node that has taken over, and returns nil beside older nodes.
+    /// See `ErasureFences.perform`. Waits for a node that has taken over.
     @discardableResult
     package func perform(_ step: PendingErasure.Step, _ erasure: PendingErasure, in project: String)
         async throws(ServiceError) -> PendingErasure?
     {
-        if step == .begin, !clusterSupports(revision: 3) { return nil }
         for _ in 0..<50 {
             do throws(ServiceError) {
                 return try await apply(ErasureProgressRequest(project: project, step: step, erasure: erasure)).value
                     .first
             } catch {
-                if error == .unknownOperation { return nil }
                 guard error == .refused(.objection(.busy)) else { throw error }
             }
             do { try await Task.sleep(for: .milliseconds(100)) } catch { throw .stopping }
@@ -136,8 +130,7 @@ extension LeaderboardService {
 
     private func setFences(for user: [UInt8], in project: String, generation: Int?) async throws(ServiceError) -> Bool {
         let results = try await keysOfShards(of: project).concurrentResults { key throws(ServiceError) in
-            // An older region has no fences.
-            try await self.run(FenceRequest(key: key, user: user, generation: generation)) { $0 == .unknownOperation }
+            try await self.apply(FenceRequest(key: key, user: user, generation: generation)).value
         }
         var haveHeld = true
         for result in results where try result.get() == false { haveHeld = false }

@@ -53,12 +53,11 @@ struct HidingUpdateRequest: LeaderboardChange, FieldCoded {
 extension LeaderboardService {
     /// Passes a lifted ban or a decision on to the sorted sets that inherited it. It can be repeated after an error.
     package func updateInheritedHiding(of user: [UInt8], from key: LeaderboardKey) async throws(ServiceError) {
-        guard clusterSupports(revision: 3) else { return }
         // Sets may be copied meanwhile, and one search can miss a set that moves between shards.
         var wasCurrent = false
         for _ in 0..<16 {
             let question = HidingOriginQuestion(key: key, user: user)
-            guard let origin = try await run(question, ignoring: { $0 == .unknownOperation })?.first else { return }
+            guard let origin = try await answer(question).value.first else { return }
             let heirs = try await outdatedHeirs(of: origin, in: key.project)
             if heirs.isEmpty, wasCurrent { return }
             wasCurrent = heirs.isEmpty
@@ -77,9 +76,7 @@ extension LeaderboardService {
         -> [LeaderboardKey]
     {
         let found = try await keysOfShards(of: project).concurrentMap { key throws(ServiceError) in
-            // A region with an older release has no heirs.
-            try await self.run(HidingHeirsQuestion(key: key, origin: origin), ignoring: { $0 == .unknownOperation })
-                ?? []
+            try await self.answer(HidingHeirsQuestion(key: key, origin: origin)).value
         }
         return Set(found.joined()).sorted()
     }

@@ -2,7 +2,7 @@ package import Leaderboards
 package import ShardEngine
 package import ShardModel
 
-/// Asks for a page of levels. Like the other calls here, it needs `supportsLevels`.
+/// Asks for a page of levels.
 package struct LevelsQuestion: LeaderboardQuestion, Hashable, FieldCoded {
     package static let operation: PeerOperation = "levels"
 
@@ -70,8 +70,4 @@ package struct LevelClearRequest: LeaderboardChange, Hashable, FieldCoded {
 
     package static let layout = Layout(Self.init, .value(\.key), .value(\.level), .optionalText(\.requestKey))
         .then(.flag(\.isFirstStep))
-}
-
-extension LeaderboardService {
-    package var supportsLevels: Bool { clusterSupports(revision: 3) && !hasOlderRegions }
 }

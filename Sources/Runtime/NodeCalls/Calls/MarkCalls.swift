@@ -54,7 +54,6 @@ package struct BlockRequest: LeaderboardChange, FieldCoded {
     package var key: LeaderboardKey { LeaderboardKey(directoryOf: project) }
 
     package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> [PlayerMark] {
-        guard shard.mayWrite(revision: 3) else { throw .objection(.olderNodes) }
         let block =
             isBlocked
             ? try shard.accounts.block(user, seconds: seconds, in: project, into: &record)
@@ -66,7 +65,7 @@ package struct BlockRequest: LeaderboardChange, FieldCoded {
         Self.init, .flag(\.isBlocked), .bytes(\.user), .optionalCount(\.seconds), .text(\.project))
 }
 
-/// Notes the source of a guest. The answer is false beside older nodes, and if the guest's generation has ended.
+/// Notes the source of a guest. The answer is false if the guest's generation has ended.
 package struct SourceRequest: LeaderboardChange, FieldCoded {
     package static let operation: PeerOperation = "guest-source"
 
@@ -85,7 +84,7 @@ package struct SourceRequest: LeaderboardChange, FieldCoded {
     package var writtenPlayers: [[UInt8]] { [guest] }
 
     package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> Bool {
-        guard shard.mayWrite(revision: 3), shard.accounts.accountState(of: guest, in: project).generation <= generation
+        guard shard.accounts.accountState(of: guest, in: project).generation <= generation
         else { return false }
         try shard.accounts.note(source: hash, of: guest, countMax: countMax, in: project, into: &record)
         return true
@@ -111,19 +110,18 @@ struct RevocationsQuestion: LeaderboardQuestion, FieldCoded {
     static let layout = Layout(Self.init, .text(\.project), .fixed(\.known), .value(\.options))
 }
 
-// An older node has no marks.
 extension LeaderboardService {
     package func marks(of subject: MarksQuestion.Subject, _ user: [UInt8], in project: String, limit: Int = 0)
         async throws(ServiceError) -> [PlayerMark]
     {
         let question = MarksQuestion(subject: subject, user: user, project: project, limit: limit)
-        return try await run(question) { $0 == .unknownOperation } ?? []
+        return try await answer(question).value
     }
 
     /// - Parameter known: the revision of the node's copy. Without one, an old replica is better than no answer
     package func revocations(in project: String, known: UInt64?) async throws(ServiceError) -> Revocations {
         let options = ReadOptions(relaxed: true, ageMaxOnError: known == nil ? .seconds(86_400) : nil)
         let question = RevocationsQuestion(project: project, known: known ?? 0, options: options)
-        return try await forPlay.run(question) { $0 == .unknownOperation } ?? Revocations(revision: 0, bytes: [])
+        return try await forPlay.answer(question).value
     }
 }

@@ -76,10 +76,7 @@ extension LeaderboardService {
     {
         let request = RestoreStepRequest(ErasureList.key(of: project), .listErasure(user: user, kind: kind))
         if kind == .complete { return try await runWhenUnlocked(request) }
-        do { try await runWhenUnlocked(SelfErasureListing(request: request)) } catch {
-            guard error == .unknownOperation else { throw error }
-            try await listErasure(of: user, in: project)
-        }
+        try await runWhenUnlocked(SelfErasureListing(request: request))
     }
 
     private func runWhenUnlocked(_ request: some LeaderboardChange) async throws(ServiceError) {

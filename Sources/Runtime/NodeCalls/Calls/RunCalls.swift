@@ -153,10 +153,8 @@ package struct RunBacklogsQuestion: LeaderboardQuestion, FieldCoded {
 extension LeaderboardService {
     /// The leaderboards with waiting runs, in the order of their IDs.
     package func runBacklogs(of project: String) async throws(ServiceError) -> [RunBacklog] {
-        guard clusterSupports(revision: 3) else { return [] }
         let results = try await keysOfShards(of: project).concurrentResults { key throws(ServiceError) in
-            // An older region has no runs.
-            try await self.run(RunBacklogsQuestion(key: key), ignoring: { $0 == .unknownOperation }) ?? []
+            try await self.answer(RunBacklogsQuestion(key: key)).value
         }
         // During a split, several keys reach the same shard.
         var (found, seen) = ([RunBacklog](), Set<LeaderboardKey>())

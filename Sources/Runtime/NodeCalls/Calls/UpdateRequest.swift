@@ -24,7 +24,6 @@ extension LeaderboardService {
     package func update(
         _ key: LeaderboardKey, _ definition: LeaderboardDefinition, replacing version: UInt32
     ) async throws(ServiceError) -> Positioned<LeaderboardDescription> {
-        try requireSupport(for: definition)
         return try await apply(UpdateRequest(key: key, replacedVersion: version, definition: definition))
     }
 }

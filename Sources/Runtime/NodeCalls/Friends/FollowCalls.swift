@@ -130,9 +130,8 @@ extension LeaderboardService {
         return try await elements(of: ContactScanQuestion(project: project, first: last.map { $0 + 1 } ?? 0))
     }
 
-    /// A node of an earlier release has none.
     func elements<Question: LeaderboardQuestion, Element>(of question: Question) async throws(ServiceError) -> [Element]
     where Question.Answer == [Element] {
-        try await run(question) { $0 == .unknownOperation } ?? []
+        try await answer(question).value
     }
 }

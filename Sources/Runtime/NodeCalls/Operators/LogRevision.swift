@@ -5,7 +5,7 @@
 package enum LogRevision {
     package static let current = 3
     /// The last release's. This build always writes what that revision introduced, so earlier nodes can't run beside it.
-    package static let oldestSupported = 2
+    package static let oldestSupported = 3
 
     package static func version(ofRelease release: String) -> String { "\(release)+\(current)" }
 

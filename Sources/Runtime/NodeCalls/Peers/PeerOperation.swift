@@ -29,7 +29,6 @@ package struct PeerOperation: RawRepresentable, ExpressibleByStringLiteral, Hash
 
     // Between regions, beside leaderboards and commands.
     package static let regionGreeting: PeerOperation = "region-greeting"
-    package static let regionViewers: PeerOperation = "region-viewers"
     package static let regionMirrors: PeerOperation = "region-mirrors"
     package static let mirrored: PeerOperation = "mirrored"
     package static let projectKeys: PeerOperation = "project-keys"

@@ -16,25 +16,17 @@ extension PlayerLinks {
         -> Bool
     {
         let account = try await account(of: id)
-        let isLinked = account.user != id || (account.hasLogin && !id.mayBeLogin)
-        if isLinked, service.clusterSupports(revision: 3) {
-            do {
-                return try await change(isBanned ? .add : liftsAll ? .removeAll : .remove, id, account, on: leaderboard)
-            } catch let error as ServiceError where error.isFromOlderRegion {
-                // The player directory is in a region that runs an earlier release.
-            }
+        if account.user != id || (account.hasLogin && !id.mayBeLogin) {
+            return try await change(isBanned ? .add : liftsAll ? .removeAll : .remove, id, account, on: leaderboard)
         }
         let isChange = try await store(isBanned, id, on: leaderboard)
-        if account.user != id, leaderboard == nil {
-            return try await store(isBanned, account.user, on: nil) || isChange
-        }
-        if isBanned, !isLinked, id.mayBeLogin, service.clusterSupports(revision: 3) {
+        if isBanned, id.mayBeLogin {
             // A link looks for bans after it is made, and a ban for links, so one finds the other.
             if leaderboard != nil {
                 let mark = BanCausesRequest(
                     project: project, change: .add, id: id, scope: BanCausesRequest.anyLeaderboard,
                     presumed: UserNames([]))
-                do { _ = try await service.run(mark, ignoring: \.isFromOlderRegion) } catch { throw Self.interrupted }
+                do { _ = try await service.apply(mark) } catch { throw Self.interrupted }
             }
             guard let account = try? await self.account(of: id) else { throw Self.interrupted }
             if account.user != id { try await change(.add, id, account, on: leaderboard) }
@@ -201,8 +193,4 @@ extension PlayerLinks {
         try await service.setBanned(isBanned, project: project, user: id)
         return wasBanned != isBanned
     }
-}
-
-extension ServiceError {
-    var isFromOlderRegion: Bool { self == .unknownOperation || self == .refused(.objection(.olderNodes)) }
 }

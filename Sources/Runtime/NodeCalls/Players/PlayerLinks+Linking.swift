@@ -9,7 +9,7 @@ extension PlayerLinks {
     package func link(_ login: [UInt8], to guest: [UInt8], generation: Int) async throws -> AccountState {
         let plain = AccountRequest(.link, login, in: project, guest: guest, generation: generation)
         let former = try await account(of: login)
-        guard former.user != guest, service.clusterSupports(revision: 3) else {
+        guard former.user != guest else {
             return try await service.apply(plain).value
         }
         guard let scopes = try await bansToCarry(of: login, former) else { return former }
@@ -20,9 +20,7 @@ extension PlayerLinks {
         }
         let request = LinkRequest(
             project: project, login: login, guest: guest, generation: generation, expected: former)
-        guard let answer = try await service.run(request, ignoring: \.isFromOlderRegion) else {
-            return try await service.apply(plain).value
-        }
+        let answer = try await service.apply(request).value
         let linked = answer.account
         guard linked.user == guest else { return linked }
         // A moderator may have banned the login in the meantime.

@@ -32,7 +32,7 @@ package struct PlayerLinks: Sendable {
         async throws(ServiceError) -> [[UInt8]: [UInt8]]
     {
         var logins = Set(ids.filter(\.mayBeLogin))
-        guard !logins.isEmpty, service.clusterSupports(revision: 3) else { return [:] }
+        guard !logins.isEmpty else { return [:] }
         var options = reading ?? ReadOptions()
         // Otherwise each score of a login would wait for two syncs.
         options.relaxed = true
@@ -43,7 +43,7 @@ package struct PlayerLinks: Sendable {
         let age = ReadOptions(ageMax: reading?.ageMax, ageMaxOnError: reading == nil ? nil : Self.linkAgeMax)
         let question = LinksQuestion(project: project, options: age, ids: UserNames(Array(logins)))
         let directory = reading == nil ? service : service.forPlay
-        let players = try await directory.run(question) { $0 == .unknownOperation }?.names ?? []
+        let players = try await directory.answer(question).value.names
         var guests: [[UInt8]: [UInt8]] = [:]
         for (login, player) in zip(question.ids.names, players) where player != login { guests[login] = player }
         // An earlier release banned only the login, whose scores must not escape to the guest.
@@ -87,12 +87,8 @@ package struct PlayerLinks: Sendable {
         do throws(ServiceError) {
             return try await service.answer(question).value
         } catch {
-            var presence = PlayerPresence()
-            if error.isUnknownLeaderboard { return presence }
-            guard error == .unknownOperation else { throw error }
-            // A region that runs an earlier release can't tell, so there each id keeps its own entry and ban.
-            (presence.mayHaveData, presence.scored) = (true, ids)
-            return presence
+            guard error.isUnknownLeaderboard else { throw error }
+            return PlayerPresence()
         }
     }
 
@@ -118,7 +114,7 @@ package struct PlayerLinks: Sendable {
     /// The keys of sorted sets that hide guests or logins. Such a ban outlasts its set.
     func moderatedKeys() async throws(ServiceError) -> [LeaderboardKey] {
         let found = try await service.keysOfShards(of: project).concurrentMap { key throws(ServiceError) in
-            try await service.run(ModeratedKeysQuestion(key: key)) { $0 == .unknownOperation } ?? []
+            try await service.answer(ModeratedKeysQuestion(key: key)).value
         }
         return found.joined().sorted()
     }

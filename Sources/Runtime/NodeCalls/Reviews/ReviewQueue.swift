@@ -71,10 +71,7 @@ package struct ReviewQueue: Sendable {
     private func send(_ request: ReviewDecisionRequest, ifCovering count: Int?) async throws -> ScoreReview? {
         if let count {
             let conditional = ConditionalDecisionRequest(request: request, coveredCount: count)
-            // An older owner can't compare, which leaves the moment since the review was read.
-            if let decided = try await service.run(conditional, ignoring: { $0 == .unknownOperation }) {
-                return decided.first
-            }
+            return try await service.apply(conditional).value.first
         }
         return try await service.apply(request).value.first
     }

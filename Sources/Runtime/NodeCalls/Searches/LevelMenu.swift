@@ -11,7 +11,7 @@ extension LeaderboardService {
     ) async throws(ServiceError) -> [LevelPage] {
         let definition = leaderboard.definition
         var pages: [LevelPage] = []
-        for dimension in definition.dimensions where definition.runDimensions.contains(dimension) && supportsLevels {
+        for dimension in definition.dimensions where definition.runDimensions.contains(dimension) {
             var query = LevelQuery(limit: 200)
             (query.dimension, query.prefix, query.readsRankings) = (dimension, prefix ?? "", false)
             query.player = player

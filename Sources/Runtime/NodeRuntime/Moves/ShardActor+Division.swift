@@ -51,7 +51,7 @@ extension ShardActor {
             transition(.thaw)
         }
         var last = Division(layout, .divided)
-        last.isByKind = environment.ownership?.revision.value ?? LogRevision.current >= 3
+        last.isByKind = true
         let first = try await belongings(layout, last)
         let sent = try await post.fill(
             children.map(Consignment.init), from: first, with: isRelayed ? .all : [], of: self, attempt)

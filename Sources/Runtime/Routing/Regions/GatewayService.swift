@@ -20,11 +20,6 @@ package struct GatewayService: PeerHandler, LeaderboardHomes {
     }
 
     package func answer(_ operation: PeerOperation, _ request: [UInt8]) async -> [UInt8]? {
-        let answer = await currentAnswer(operation, request)
-        return regions.mayHaveOlder ? answer.map(operation.removingLevels) : answer
-    }
-
-    private func currentAnswer(_ operation: PeerOperation, _ request: [UInt8]) async -> [UInt8]? {
         switch operation {
         case .regionGreeting:
             return await carryOut(request) { (greeting: RegionGreeting) async throws(ServiceError) in
@@ -32,8 +27,6 @@ package struct GatewayService: PeerHandler, LeaderboardHomes {
                 regions.updateContact(with: greeting.region) { $0.greetedAt = routed.clock.uptime() }
                 return RegionGreeting(region: regions.me, epoch: regions.map.epoch)
             }
-        // Regions on 0.2.0+2 send no viewers and move no leaderboards until they hear this.
-        case .regionViewers: return PeerAnswer(.success(true)).encoded
         case .submit:
             return await carryOut(request) { (request: SubmissionRequest) async throws(ServiceError) in
                 for submission in request.batch.submissions {
@@ -47,6 +40,7 @@ package struct GatewayService: PeerHandler, LeaderboardHomes {
             return await carryOut(request) { (arrival: ArrivalRequest) async throws(ServiceError) in
                 try await routed.take(arrival)
             }
+        // A node of 0.3.0 asks for revision 2 until it hears that its last older peer is gone.
         case .arrivalCheck, .arrivalCheck3:
             let revision = operation == .arrivalCheck ? 2 : 3
             return await carryOut(request) { (nothing: PeerNothing) async throws(ServiceError) in

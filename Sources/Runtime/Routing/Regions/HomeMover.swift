@@ -36,7 +36,7 @@ package struct HomeMover: Service {
         }
         if region != regions.me {
             // An older region would reject what it can't read of the leaderboard, and leave it unserved.
-            try await ask(node.readableRevision == 2 ? .arrivalCheck : .arrivalCheck3, of: region)
+            try await ask(.arrivalCheck3, of: region)
         }
         let request = DepartureRequest(key, from: home, to: region)
         let begun: Positioned<HomeMove> =

@@ -46,12 +46,6 @@ package final class RegionRouting: Sendable {
 
     var hasOlder: Bool { older.withLock { $0.values.contains(true) } }
 
-    /// Also true between a region's first greeting and this node's check of it.
-    var mayHaveOlder: Bool {
-        let known = older.withLock { $0 }
-        return hasOlder || contacts.withLock { $0.contains { $0.value.greetedAt != nil && known[$0.key] == nil } }
-    }
-
     func contact(with region: String) -> RegionContact { contacts.withLock { $0[region] } ?? RegionContact() }
 
     func updateContact(with region: String, _ change: (inout RegionContact) -> Void) {

@@ -8,8 +8,6 @@ internal import Synchronization
 package protocol LimitPeers: Sendable {
     /// This node's number.
     var node: UInt64 { get }
-    /// Whether all nodes can read the owners in reports.
-    var readOwners: Bool { get }
     /// The nodes that may coordinate limits, in a stable order.
     func candidates() -> [UInt64]
     /// Returns that node's `ClusterLimits.answer`. Nil after a timeout or any other failure.
@@ -114,7 +112,7 @@ extension ClusterLimits {
 
     /// Nil if the node fails. It then coordinates nothing for this one until it answers a probe.
     private func call(_ node: UInt64, _ reports: [LimitReport], _ peers: any LimitPeers) async -> [LimitGrant]? {
-        let message = LimitReports(node: peers.node, reports: reports, hasOwners: peers.readOwners)
+        let message = LimitReports(node: peers.node, reports: reports, hasOwners: true)
         if node == peers.node { return answer(message) }
         if let bytes = await peers.send(message.encoded, to: node), let grants = try? LimitGrants.decode(bytes).grants,
             grants.count == reports.count

@@ -9,7 +9,6 @@ extension LeaderboardActions {
         -> Positioned<ClearOutcome>
     {
         let request = ClearRequest(try principal.authorize(id), command)
-        guard service.supportsClearing else { throw ServiceError.refused(.objection(.olderNodes)) }
         guard let undo = command.undo else {
             return try await audited("leaderboard.clear", id, by: principal, if: { $0.value.isChange }) {
                 try await service.apply(request)

@@ -34,7 +34,7 @@ extension LeaderboardActions {
         if var erasure = try await service.perform(last == nil ? .begin : .resume, new, in: principal.project.text) {
             return try await advance(&erasure, by: principal)
         }
-        // It began beside older nodes, or was finished while the client paused.
+        // It was finished while the client paused.
         return try await eraseNext(user, kind, after: last, by: principal)
     }
 

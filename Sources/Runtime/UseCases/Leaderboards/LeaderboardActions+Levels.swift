@@ -13,7 +13,6 @@ extension LeaderboardActions {
         async throws -> Positioned<LevelChange>
     {
         let request = LevelSettingsRequest(try principal.authorize(id), level, settings)
-        guard service.supportsLevels else { throw ServiceError.refused(.objection(.olderNodes)) }
         var details = [level.auditText]
         if let bound = settings?.minimum { details.append("min \(bound.auditText)") }
         if let bound = settings?.maximum { details.append("max \(bound.auditText)") }
@@ -29,7 +28,6 @@ extension LeaderboardActions {
         async throws -> Positioned<LevelChange>
     {
         var request = LevelClearRequest(try principal.authorize(id), level, requestKey: requestKey)
-        guard service.supportsLevels else { throw ServiceError.refused(.objection(.olderNodes)) }
         let deadline = clock.uptime() + Self.levelClearPatience
         var answer = try await audited(
             "level.clear", id, by: principal, detail: level.auditText, if: { $0.value.isChange },

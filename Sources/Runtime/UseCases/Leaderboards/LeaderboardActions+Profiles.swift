@@ -132,10 +132,6 @@ extension LeaderboardActions {
     {
         let policy = gatekeeper.namePolicy(of: ProjectID(unchecked: project))
         let hasDetails = changes.contains { !$0.fields.isEmpty || !$0.setsName }
-        // An older node would show anonymous players.
-        if hasDetails, !service.clusterSupports(revision: 3) || service.hasOlderRegions {
-            throw .refused(.objection(.olderNodes))
-        }
         func send<Change: LeaderboardChange>(_ request: Change) async throws(ServiceError) -> Change.Answer {
             try await service.apply(request, accountGeneration: accountGeneration, sender: sender).value
         }

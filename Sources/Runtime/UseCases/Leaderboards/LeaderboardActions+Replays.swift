@@ -14,10 +14,6 @@ extension LeaderboardActions {
         }
         let problems = current.draftProblems(of: replay.draft)
         guard problems.isEmpty else { throw ServiceError.refused(.invalidDefinition(problems)) }
-        try service.requireSupport(for: replay.draft)
-        guard current.runDimensions.isEmpty || service.canRestrictScores else {
-            throw ServiceError.refused(.objection(.olderNodes))
-        }
         var replay = replay
         replay.current = current
         replay.progress.leaderboardCreatedAt = try await service.describe(replay.key).value.createdAt.milliseconds

@@ -25,9 +25,6 @@ extension LeaderboardActions {
     package func setBlocked(_ isBlocked: Bool, user: [UInt8], seconds: Int? = nil, by principal: Principal) async throws
     {
         try principal.authorizeAllLeaderboards()
-        guard service.clusterSupports(revision: 3), !service.hasOlderRegions else {
-            throw ServiceError.refused(.objection(.olderNodes))
-        }
         let request = BlockRequest(isBlocked, user: user, seconds: seconds, in: principal.project.text)
         let action = isBlocked ? "player.block" : "player.unblock"
         let detail = isBlocked ? seconds.map { "for \($0) s" } ?? "" : ""
@@ -112,7 +109,7 @@ extension AccountRoster {
     /// Errors are only logged, since a full plan or disk must not keep guests out, and each renewal tries again.
     func note(source address: IPAddress?, of guest: AccountState) async {
         let countMax = gatekeeper.sourceCountMax(of: project)
-        guard let address, countMax > 0, service.clusterSupports(revision: 3) else { return }
+        guard let address, countMax > 0 else { return }
         let request = SourceRequest(
             gatekeeper.source(of: address, in: project), of: guest.user, generation: guest.generation,
             countMax: countMax, in: project.text)

@@ -96,9 +96,6 @@ extension LeaderboardActions {
     private func apply<Request: LeaderboardChange>(
         _ request: Request, as action: String, to player: [UInt8]? = nil, by principal: Principal, detail: String = ""
     ) async throws where Request.Answer == Bool {
-        guard service.clusterSupports(revision: 3), !service.hasOlderRegions else {
-            throw ServiceError.refused(.objection(.olderNodes))
-        }
         do {
             try await audited(action, nil, player: player, by: principal, detail: detail, if: { $0 }) {
                 try await service.apply(request).value
@@ -128,13 +125,7 @@ extension AccountRoster {
 
     func devices(of user: [UInt8]) async throws(ServiceError) -> [Device] {
         guard user.first == UInt8(ascii: "_") else { return [] }
-        do throws(ServiceError) {
-            return try await service.answer(DevicesQuestion(of: user, in: project.text)).value
-        } catch {
-            // An older node has listed none.
-            if error == .unknownOperation { return [] }
-            throw error
-        }
+        return try await service.answer(DevicesQuestion(of: user, in: project.text)).value
     }
 }
 

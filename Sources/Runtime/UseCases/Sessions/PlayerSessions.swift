@@ -71,10 +71,7 @@ package struct PlayerSessions: Sendable {
             await roster.note(source: address, of: state)
         }
         var secret = proposed
-        // Older nodes can't read a token that names its device. They have all left once a device was signed out.
-        let knowsDevices =
-            (service.clusterSupports(revision: 3) && !service.hasOlderRegions) || !state.signedOut.isEmpty
-        if isWritable, knowsDevices, secret.device != .first || state.generation > 0 {
+        if isWritable, secret.device != .first || state.generation > 0 {
             secret.device = await roster.list(secret, isNew: key == nil)
         }
         let seconds = gatekeeper.sessionSettings(of: project).tokenSeconds
@@ -82,7 +79,7 @@ package struct PlayerSessions: Sendable {
             $0 == secret.user ? nil : PlayerMark.hash(ofLink: Array($0.utf8), to: state.user)
         }
         let token = gatekeeper.sessionToken(
-            for: secret.user, generation: state.generation, device: knowsDevices ? secret.device : .first,
+            for: secret.user, generation: state.generation, device: secret.device,
             link: link, publishableKey: publishableKey, seconds: seconds)
         return PlayerSession(
             user: secret.user, name: state.name, token: token, tokenSeconds: seconds, device: secret.device.text,

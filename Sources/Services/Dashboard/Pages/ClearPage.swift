@@ -17,8 +17,7 @@ struct ClearPage: DashboardPage {
     static func load(_ context: RequestContext) async throws -> any View {
         let board = try await context.leaderboard()
         if board.definition.isPlainSet { throw AdminProblem.notFound }
-        let service = context.service
-        let copies = service.supportsClearing ? try await service.answer(ClearedCopiesQuestion(context.key)).value : []
+        let copies = try await context.service.answer(ClearedCopiesQuestion(context.key)).value
         return Self(state: context.state, board: board, copies: copies, isPaid: context.query["paid"] != nil)
     }
 

@@ -52,9 +52,7 @@ struct DefinitionPage: DashboardPage {
         if let path = source("copy") ?? context.query["copy"] { return try await copy(of: path, context) }
         let name = source("template") ?? context.query["template"] ?? Template.blank.rawValue
         guard let template = Template(rawValue: name) else { throw AdminProblem.notFound }
-        var original = template.definition(in: context.project.settings.zone.id)
-        if !context.service.canRestrictScores { original.attachmentByteCountMax = nil }
-        if !context.service.supportsLevels { original.contest.standings = nil }
+        let original = template.definition(in: context.project.settings.zone.id)
         return Self(
             state: context.state, original: original,
             originalID: template.about.id, source: ("template", name), safeguards: template.safeguards)

@@ -62,8 +62,7 @@ struct DeletedPage: DashboardPage {
         do {
             try await context.actions.undelete(id, deletedAt: time, by: context.principal)
         } catch ServiceError.refused(.leaderboardExists) {
-            if context.service.supportsClearing,
-                let cleared = try? await context.service.answer(ClearedCopiesQuestion(context.key(id))).value,
+            if let cleared = try? await context.service.answer(ClearedCopiesQuestion(context.key(id))).value,
                 cleared.contains(where: { $0.deletedAt == time })
             {
                 let page = "\(context.home)/leaderboards/\(Form.encoded(id))/clear"

@@ -19,7 +19,7 @@ extension LeaderboardPage {
         init(_ context: RequestContext, _ summary: BoardSummary, showing page: Page) async throws {
             let (board, definition) = (summary.board, summary.definition)
             picker = try await context.levelPicker(of: summary.description, showing: board)
-            guard !definition.runDimensions.isEmpty, context.service.supportsLevels else { return }
+            guard !definition.runDimensions.isEmpty else { return }
             @Sendable func list(_ limit: Int, of user: [UInt8]? = nil) async throws -> LevelPage {
                 var query = LevelQuery(limit: limit)
                 (query.window, query.season, query.user) = (board.window, board.season, user)

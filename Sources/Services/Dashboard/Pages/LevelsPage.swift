@@ -97,7 +97,6 @@ extension RequestContext {
     /// The run dimension that the request names, or else the first. Nil if the leaderboard has none.
     func levelDimension(of definition: LeaderboardDefinition) throws -> String? {
         guard let first = definition.dimensions.first(where: definition.runDimensions.contains) else { return nil }
-        guard service.supportsLevels else { throw ServiceError.refused(.objection(.olderNodes)) }
         let name = form["dimension"] ?? query["dimension"] ?? first
         guard definition.runDimensions.contains(name) else { throw AdminProblem.notFound }
         return name

@@ -34,7 +34,7 @@ struct SeasonResultPage: DashboardPage {
         let board = BoardSelector(window: window, season: context.query["season"] ?? context.form["season"]).filtered(
             by: context.query)
         let offset = context.query.integer("offset", in: ClientNumber.rowOffsets) ?? 0
-        let isFiltered = board.value != nil && !(definition.isOnLevels(board) && context.service.supportsLevels)
+        let isFiltered = board.value != nil && !definition.isOnLevels(board)
         let showsWinners = !isFiltered && context.query["show"] == "winners"
         let result =
             if showsWinners {
@@ -52,12 +52,7 @@ struct SeasonResultPage: DashboardPage {
         let erasedPage = RewardQuestion(
             context.key, scope,
             offset: context.query.integer("erased", in: ClientNumber.rowOffsets) ?? 0, limit: erasedCount)
-        var erased: ErasedPlaces?
-        do throws(ServiceError) {
-            erased = try await context.service.answer(ErasedPlacesQuestion(erasedPage)).value
-        } catch {
-            guard error == .unknownOperation || error == .refused(.objection(.olderNodes)) else { throw error }
-        }
+        let erased = try await context.service.answer(ErasedPlacesQuestion(erasedPage)).value
         return Self(
             state: context.state, definition: definition, window: window, offset: offset, result: result,
             showsWinners: showsWinners, groups: groups, others: others, erased: erased, picker: picker, scope: scope,

@@ -41,7 +41,6 @@ extension GatewayResponder {
             guard case .after(let last) = cursor.place else { throw Problem.foreignCursor }
             (wanted.after, wanted.season) = (last, cursor.season ?? board.season)
         }
-        guard service.supportsLevels else { throw Problem(Refusal.objection(.olderNodes)) }
         var found = try await service.answer(LevelsQuestion(key, wanted, options))
         found.value.records = await nameDirectory.named(exchange(&found.value.records, with: []), in: key.project)
         let (page, hasUser) = (found.value, wanted.user != nil)

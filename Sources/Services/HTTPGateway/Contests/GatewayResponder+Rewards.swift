@@ -24,8 +24,6 @@ extension GatewayResponder {
         let board = try BoardSelector(window: query.required(.window), season: season())
         guard query[.dimension] != nil || query[.standings] != nil else { return board }
         let scope = try query.board().rewardScope
-        // An older owner would ignore the level, and pay the leaderboard's own reward.
-        if scope != .leaderboard, !service.canRestrictScores { throw ServiceError.refused(.objection(.olderNodes)) }
         return board.selecting(scope)
     }
 

@@ -85,7 +85,7 @@ extension GameExport {
     private func writeLevels(by dimension: String, of board: Board) async throws {
         var query = LevelQuery(limit: LevelQuery.limitMax)
         (query.dimension, query.readsRankings) = (dimension, false)
-        while service.supportsLevels, let page = try await answer(LevelsQuestion(board.key, query)) {
+        while let page = try await answer(LevelsQuestion(board.key, query)) {
             for row in page.rows where row.level.settings != nil || row.level.clearedAt != nil {
                 try await board.add("level") {
                     $0.member("by", dimension)
@@ -176,7 +176,7 @@ extension GameExport {
 
     /// For a closed season of a level or of the overall standings.
     private func writeWinners(in ranking: BoardSelector, of board: Board) async throws {
-        var next: Int? = board.deletedAt == nil && service.supportsLevels ? 0 : nil
+        var next: Int? = board.deletedAt == nil ? 0 : nil
         while let offset = next {
             let page = try await answer(RewardQuestion(board.key, ranking, offset: offset, limit: Self.pageCount))
             for winner in page?.winners ?? [] {

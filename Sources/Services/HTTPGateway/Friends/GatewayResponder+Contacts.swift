@@ -42,15 +42,9 @@ extension Caller {
 /// What the routes of following and of circles have in common.
 extension GatewayResponder {
     func applyForPlayer<Change: LeaderboardChange>(_ change: Change, _ inquiry: Inquiry) async throws -> Change.Answer {
-        let (caller, tooOld) = (inquiry.caller, Problem(Refusal.objection(.olderNodes)))
-        guard service.clusterSupports(revision: 3), !service.hasOlderRegions else { throw tooOld }
-        do throws(ServiceError) {
-            let sender = caller.sender(at: inquiry.context.client)
-            return try await service.apply(change, accountGeneration: caller.accountGeneration, sender: sender).value
-        } catch {
-            if error == .unknownOperation { throw tooOld }
-            throw error
-        }
+        let caller = inquiry.caller
+        let sender = caller.sender(at: inquiry.context.client)
+        return try await service.apply(change, accountGeneration: caller.accountGeneration, sender: sender).value
     }
 
     /// Checks the ID of a player who is about to be stored, and charges their limit.

@@ -48,8 +48,6 @@ extension CommandRunner {
     /// The same for a range of a sorted set, which has no deadline.
     func page(of query: RangeQuery, from cursor: Int, byteCount: Int) -> KeyContents {
         guard let set = set(query.key) else { return outline(of: self.key(query.key)) }
-        let cover = shard.mayWrite(revision: 3) ? nil : set.hideMembers()
-        defer { cover?.lift() }
         let (key, places) = (key(query.key), set.places(query))
         var page = KeyContents(kind: .sortedSet, count: places.count)
         page.fill(from: cursor, byteCount: byteCount) { page, cursor in

@@ -36,28 +36,12 @@ extension Crossing {
                 let part = CrossingStep.Part(
                     contents: contents, isFirst: isFirst, isLast: isLast, isMoved: isMoved, causes: isLast ? causes : []
                 )
-                let answer = try await store(part, in: key, footprint(number, at: key))
+                let answer = try await ask(.store(part, footprint(number, at: key)), of: key)
                 if answer.isRepeated || answer.failure != nil { return (count, answer.failure) }
                 isFirst = false
             }
         }
         return (count, nil)
-    }
-
-    private func store(_ part: CrossingStep.Part, in key: LeaderboardKey, _ number: CrossingStep.Number?)
-        async throws(ServiceError) -> CrossingAnswer
-    {
-        if part.causes.hasOrigins, courier.carriesHidingCauses {
-            // Another region may have an older release, which can't read the step.
-            do { return try await ask(.store(part, number), of: key) } catch {
-                guard case .unavailable(let reason, _) = error, reason.contains("action of a crossing") else {
-                    throw error
-                }
-            }
-        }
-        var part = part
-        part.causes = part.causes.withoutOrigins
-        return try await ask(.store(part, number), of: key)
     }
 
     private func page(of origin: Origin, from cursor: Int) async throws(ServiceError) -> KeyContents {
@@ -113,7 +97,7 @@ extension Crossing {
         let (operation, counts) = (piece.name.setOperation, scratch.sourceCounts)
         if operation == .intersection { keys = keys.sorted { counts[$0]! < counts[$1]! } }
         var (leading, isExact) = ([[[UInt8]]](), true)
-        let isWhole = piece.destinationCount == 1 && courier.carriesHidingCauses
+        let isWhole = piece.destinationCount == 1
         for key in keys where counts[key]! > 0 {
             let isLeading = key == keys[0]
             var pages = operation != .union && counts[key]! > counts[keys[0]]! ? leading[...] : nil

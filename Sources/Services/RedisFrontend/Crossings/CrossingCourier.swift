@@ -11,7 +11,6 @@ struct CrossingCourier: Sendable {
     }
 
     var configuration: RedisConfiguration { execution.configuration }
-    var carriesHidingCauses: Bool { execution.service.clusterSupports(revision: 3) }
 
     func place(of key: LeaderboardKey) -> ShardPlace { execution.service.place(of: key) }
 

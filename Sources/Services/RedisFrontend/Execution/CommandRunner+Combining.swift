@@ -17,7 +17,7 @@ extension CommandRunner {
     ) throws(CommandError) {
         let algebra = combination.algebra(try options(of: combination))
         let keys = combination.keys.map { key($0) }
-        let isWhole = shard.mayWrite(revision: 3) && combination.keys.contains { set($0)?.concealsMembers == true }
+        let isWhole = combination.keys.contains { set($0)?.concealsMembers == true }
         let result = try combined(combination.keys, algebra, into: key(destination), includingHidden: isWhole)
         let causes = (algebra.operation == .difference ? [keys[0]] : Set(keys).sorted()).flatMap {
             shard.adoptions.causes(from: $0, among: algebra.operation == .union ? nil : result, isStore: true, at: now)

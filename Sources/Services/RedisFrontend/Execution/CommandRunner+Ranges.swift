@@ -35,13 +35,10 @@ extension CommandRunner {
         _ query: RangeQuery, in destination: Argument, _ record: inout RecordBuilder
     ) throws(CommandError) {
         let set = set(query.key)
-        let cover = shard.mayWrite(revision: 3) || key(query.key) == key(destination) ? nil : set?.hideMembers()
         let (id, places) = (key(query.key).id, set?.places(query) ?? 0..<0)
         let entries = set?.members(places) ?? []
-        cover?.lift()
-        let recipe: Recipe = cover == nil ? .range(of: id, places) : .visibleRange(of: id, places)
         let causes = shard.adoptions.causes(from: key(query.key), among: entries, isStore: true, at: now)
-        try replace(destination, with: entries, madeBy: recipe, inheriting: causes, &record)
+        try replace(destination, with: entries, madeBy: .range(of: id, places), inheriting: causes, &record)
         reply.integer(places.count)
     }
 

@@ -23,7 +23,7 @@ extension Adoptions {
     package func causes(
         from key: LeaderboardKey, among entries: [ScoredMember]? = nil, isStore: Bool, at now: Timestamp
     ) -> [HidingCause] {
-        guard shard.usage[key.project]?.adoptions.isEmpty == false, !isStore || shard.mayWrite(revision: 3),
+        guard shard.usage[key.project]?.adoptions.isEmpty == false,
             let overlay = shard.sortedSet(key, at: now)?.leaderboard.overlay
         else { return [] }
         let hidden = overlay.hiddenMembers(among: entries)
@@ -36,16 +36,16 @@ extension Adoptions {
         throws(Refusal) -> [HidingCause]
     {
         if causes.isEmpty { return [] }
-        let (hasOrigins, isAdopted) = (shard.mayWrite(revision: 3), isAdopted(key))
+        let isAdopted = isAdopted(key)
         var (seen, growth) = (Set<HidingCause>(), 0)
-        let new = (hasOrigins ? causes : causes.withoutOrigins).filter { cause in
+        let new = causes.filter { cause in
             guard cause == .concealment ? !isAdopted : cause.origin != key.id, seen.insert(cause).inserted else {
                 return false
             }
             let isKnown = playerCase(of: cause.user, in: key).has(cause)
             if !isKnown { growth += 1 }
             // An unadopted key loses its causes with its set.
-            return !isKnown || hasOrigins && !isAdopted
+            return !isKnown || !isAdopted
         }
         if new.isEmpty { return [] }
         try makeRoom(for: growth, in: \.inheritedCount, beside: key, &record, by: freeing)
@@ -54,8 +54,7 @@ extension Adoptions {
     }
 
     private func freeing(_ key: LeaderboardKey, _ players: PlayerCases.Values, isGone: Bool) -> AdoptionOperation? {
-        guard shard.mayWrite(revision: 3) else { return Self.pruning(key, players, isGone: isGone) }
-        return players.contains { $0 != $0.disinherited(keepingHiding: !isGone) }
+        players.contains { $0 != $0.disinherited(keepingHiding: !isGone) }
             ? .disinherit(key, keepsHiding: !isGone) : nil
     }
 
@@ -75,7 +74,7 @@ extension Adoptions {
     /// Drops what a key has inherited, because the entries have left it.
     package func disinherit(_ key: LeaderboardKey, into record: inout RecordBuilder) {
         guard shard.usage[key.project]?.adoptions.cases[key]?.values.contains(where: { $0.inheritedCount > 0 }) == true,
-            shard.mayWrite(revision: 3), !record.isFull
+            !record.isFull
         else { return }
         carryOut(.disinherit(key, keepsHiding: false), into: &record)
     }
@@ -100,8 +99,6 @@ extension Adoptions {
         let restored = Set(keys)
         var (admitted, growth) = ([AdoptionOperation](), 0)
         for case .inherit(let key, let causes) in operations {
-            // Replicas read the whole parcel.
-            if causes.hasOrigins, !shard.mayWrite(revision: 3) { throw .objection(.olderNodes) }
             // A cause that the key still has is more recent than the backup's.
             let lost = causes.filter { cause in
                 let player = playerCase(of: cause.user, in: key)

@@ -43,7 +43,7 @@ extension Adoptions {
     }
 
     func isDeferringLeader(of key: LeaderboardKey) -> Bool {
-        (state.changeDepth > 0 || state.heldLeaders[key] != nil) && shard.mayWrite(revision: 3)
+        state.changeDepth > 0 || state.heldLeaders[key] != nil
     }
 
     /// Announces an adopted set's leader, now or at the end of the change, unless it is still the former one.

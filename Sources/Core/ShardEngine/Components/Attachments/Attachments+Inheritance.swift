@@ -21,8 +21,6 @@ extension Attachments {
         _ read: EntryAttachment, after strike: StrikeResult, on key: LeaderboardKey, into record: inout RecordBuilder
     ) throws(Refusal) -> EntryAttachment {
         let (whole, user) = (try shard.defined(key, at: record.time), strike.subject.user)
-        // Earlier revisions don't load a sealed season to replay an attachment.
-        guard shard.mayWrite(revision: 3) else { return EntryAttachment() }
         let holders = ([whole] + shard.partNumbers(of: whole).map(shard.residentLeaderboard))
             .filter { $0.awake?.members.attachments != nil && $0.members.find(user) != nil }
         var heirs: [(number: UInt32, ranking: SeasonName, link: AttachmentLink, holder: Leaderboard)] = []

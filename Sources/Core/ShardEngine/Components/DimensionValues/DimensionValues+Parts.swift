@@ -22,7 +22,7 @@ extension DimensionValues {
 
     /// Frees unused parts ahead of their sweeps, so that none is the reason for refusing a run.
     func makeRoom(for attributes: UnsafeRawBufferPointer, in whole: Leaderboard, into record: inout RecordBuilder) {
-        guard !sweeps.isEmpty, shard.mayWrite(revision: 3), isCrowded(whole, for: attributes) else { return }
+        guard !sweeps.isEmpty, isCrowded(whole, for: attributes) else { return }
         let (numbers, end) = (shard.partNumbers(of: whole), record.batchEnd)
         record.work += RecordBuilder.Work.newPart + numbers.count / 32
         for number in numbers where sweeps[number] != nil {
@@ -35,7 +35,7 @@ extension DimensionValues {
 
     /// Whether `makeRoom` has left an empty part to its sweep, so that a retry may find room.
     func mayFreeParts(of whole: Leaderboard) -> Bool {
-        guard !sweeps.isEmpty, shard.mayWrite(revision: 3) else { return false }
+        guard !sweeps.isEmpty else { return false }
         return shard.partNumbers(of: whole).contains { number in
             guard sweeps[number] != nil, case .resident(let part)? = shard.leaderboards[number] else { return false }
             return part.allTime.count == 0

@@ -63,7 +63,7 @@ package struct DimensionValues {
         guard var sweep = sweeps[number], record.hasSpareRoom else { return false }
         var hasMore = false
         if case .resident(let leaderboard)? = shard.leaderboards[number] {
-            guard shard.mayWrite(revision: 3), !shard.moves.isAway(shard.whole(of: leaderboard.key)) else {
+            guard !shard.moves.isAway(shard.whole(of: leaderboard.key)) else {
                 sweeps[number]?.dueAt = record.time.advanced(by: .seconds(60))
                 return false
             }
@@ -101,7 +101,7 @@ package struct DimensionValues {
     /// Call this after a command that may have added a value or a season.
     func startCounting(in whole: Leaderboard, into record: inout RecordBuilder) {
         guard !whole.members.countsValues, whole.members.storedValueBytes + whole.members.seasonCounts.storedBytes > 0,
-            shard.mayWrite(revision: 3), record.hasSpareRoom
+            record.hasSpareRoom
         else { return }
         free([], dimension: 0, of: whole, &record)
     }

@@ -51,7 +51,6 @@ extension Drafts {
     /// Throws unless a score has room to copy the state into each of its levels.
     func requireRoom(toCopy replays: ReplayRecord, toLevelsOf whole: Leaderboard) throws(Refusal) {
         guard whole.form.hasParts else { return }
-        guard shard.mayWrite(revision: 3) else { throw .objection(.olderNodes) }
         let limit = shard.settings.records.scoreByteCountMax / 3 / whole.form.definition.runDimensions.count
         if replays.ofLevel.encoded.count > limit {
             throw .limitReached(what: "bytes of a replay's rules and exclusions for each level", limit: limit)

@@ -14,7 +14,6 @@ package struct Drafts {
         let leaderboard = try shard.resident(key, at: record.time)
         if leaderboard.draft?.state.id == id { return }
         if leaderboard.isClearingLevel { throw .objection(.busy) }
-        try shard.requireSupport(for: plan.rules)
         let base = plan.base ?? leaderboard.definition
         let (old, new) = plan.adoptedAt == nil ? (base, plan.rules) : (plan.rules, base)
         guard !leaderboard.isPlainSet, [old, new].allSatisfy(leaderboard.definition.hasSameShape) else {

@@ -38,7 +38,6 @@ extension ErasureFences {
         var next: PendingErasure?
         switch step {
         case .begin:
-            guard shard.mayWrite(revision: 3) else { break }
             let countMax = Self.pendingCountMax / (erasure.kind == .complete ? 1 : 2)
             guard stored != nil || all().count < countMax else { throw .objection(.busy) }
             next = erasure

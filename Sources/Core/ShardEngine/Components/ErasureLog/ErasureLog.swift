@@ -57,7 +57,7 @@ struct ErasureLog {
             else { return }
             if oldest.at.advanced(by: Tombstones.retention) >= record.time {
                 let next = Int(clamping: ValueNote.number(in: key.dropFirst())) + 1
-                guard number + hashes.count - next >= entryCountMax, shard.mayWrite(revision: 3),
+                guard number + hashes.count - next >= entryCountMax,
                     let second: ErasureList.Entry = tombstone.members.notes.decoded(ErasureList.entryNote(next))
                 else { return }
                 let gap = ErasureList.Entry(player: ErasureList.gap, at: max(oldest.at, second.at))

@@ -94,7 +94,6 @@ package struct Follows {
 
     /// The player of an ID that is about to be stored. Throws while they are being erased.
     func writable(_ id: [UInt8], in project: String, at now: Timestamp) throws(Refusal) -> [UInt8] {
-        guard shard.mayWrite(revision: 3) else { throw .objection(.olderNodes) }
         let user = player(id, in: project)
         if !shard.fences.isEmpty { try shard.fences.check(user[...], generation: nil, in: project, at: now) }
         return user

@@ -20,7 +20,7 @@ extension IdempotencyKeys {
     private func keepWithinPlan(of leaderboard: Leaderboard, into record: inout RecordBuilder) {
         let floor = shard.settings.requestByteCountMax / 32
         let limit = max(leaderboard.account?.allowance.limits.storedBytesMax ?? .max, floor)
-        guard archive[leaderboard.key.project]?.byteCount ?? 0 > limit, shard.mayWrite(revision: 3) else { return }
+        guard archive[leaderboard.key.project]?.byteCount ?? 0 > limit else { return }
         changeArchive(.evict(project: leaderboard.key.project, byteCount: limit), into: &record)
     }
 

@@ -11,7 +11,7 @@ extension IdempotencyKeys: ShardComponent {
             if archive.projects[project] != nil { changeArchive(.purge(project: project), into: &record) }
             var hasRecent = false
             requests.forEachAnswer { key, _ in if key.starts(with: Array(project.utf8) + [0]) { hasRecent = true } }
-            if hasRecent, shard.mayWrite(revision: 3) { changeArchive(.purgeRecent(project: project), into: &record) }
+            if hasRecent { changeArchive(.purgeRecent(project: project), into: &record) }
         // A retry must not bring an erased score back.
         case .erasure, .selfErasure, .projectErasure: break
         case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore: break

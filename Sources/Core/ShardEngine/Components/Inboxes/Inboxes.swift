@@ -12,7 +12,6 @@ package struct Inboxes {
     package func markRead(
         _ updates: [InboxNews.Update], by user: [UInt8], _ key: LeaderboardKey, into record: inout RecordBuilder
     ) throws(Refusal) {
-        guard shard.mayWrite(revision: 3) else { throw .objection(.olderNodes) }
         let whole = try shard.resident(key, at: record.time)
         // The player may have been removed since the read.
         guard whole.kind == .leaderboard, let member = whole.members.find(user), whole.allTime.slot(of: member) != nil
@@ -74,7 +73,7 @@ package struct Inboxes {
         _ record: inout RecordBuilder
     ) {
         guard whole.hasNotes, outcome.takesLead || outcome.levels.contains(where: { $0.outcome.takesLead }),
-            whole.members.notes[InboxNote.start] != nil, shard.mayWrite(revision: 3)
+            whole.members.notes[InboxNote.start] != nil
         else { return }
         noteLeaders(after: outcome, of: Array(user), on: BoardSelector(), in: whole, &record)
         for level in outcome.levels {

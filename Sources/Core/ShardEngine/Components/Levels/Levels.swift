@@ -55,7 +55,6 @@ package struct Levels {
     }
 
     func changeable(_ name: LevelName, of whole: Leaderboard) throws(Refusal) -> LevelID {
-        guard shard.mayWrite(revision: 3) else { throw .objection(.olderNodes) }
         let (value, countMax) = (Array(name.value.utf8), LeaderboardDefinition.dimensionValueByteCountMax)
         let id = LevelID(dimension: try dimension(named: name.dimension, of: whole), value: value)
         // Scores may have made a level that can't be declared.

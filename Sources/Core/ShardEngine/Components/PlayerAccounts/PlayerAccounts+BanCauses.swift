@@ -32,7 +32,6 @@ extension PlayerAccounts {
         _ change: BanCauses.Change, _ id: [UInt8], scope: [UInt8], presumed: [[UInt8]], in project: String,
         into record: inout RecordBuilder
     ) throws(Refusal) -> BanCauses {
-        guard shard.mayWrite(revision: 3) else { throw .objection(.olderNodes) }
         let guest = guest(linkedTo: id, in: project) ?? id
         let own = AccountNote.login.key(guest)
         func cause(_ key: [UInt8]) -> [UInt8] {

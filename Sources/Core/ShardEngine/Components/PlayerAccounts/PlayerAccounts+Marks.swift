@@ -91,7 +91,6 @@ extension PlayerAccounts {
     func revokeLink(of login: [UInt8], to guest: [UInt8], in project: String, into record: inout RecordBuilder)
         throws(Refusal)
     {
-        guard shard.mayWrite(revision: 3) else { return }
         if var block = marks(.block, in: project)[guest] {
             block.hashes.removeAll { $0 == PlayerMark.hash(of: login) }
             try store(block, in: project, &record)

@@ -14,7 +14,6 @@ extension Profiles {
         _ changes: [Change], in project: String, from source: NameSource, areUnique: Bool,
         into record: inout RecordBuilder
     ) throws(Refusal) -> [NamingOutcome] {
-        guard shard.mayWrite(revision: 3) else { throw .objection(.olderNodes) }
         if changes.contains(where: { $0.user.contains(0) }) { throw .unknownUser }
         var found = shard.directory.leaderboard(of: project)
         // Players who have a profile can change it, and so become anonymous, even in a project that is over its limit.

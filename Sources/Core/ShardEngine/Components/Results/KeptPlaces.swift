@@ -9,8 +9,6 @@ extension Results {
     package func erasedPlaces(_ key: LeaderboardKey, _ selector: BoardSelector, at offsets: Range<Int>, now: Timestamp)
         throws(Refusal) -> ErasedPlaces
     {
-        // An older node would ignore a ban on a pseudonym.
-        guard shard.mayWrite(revision: 3) else { throw .objection(.olderNodes) }
         let selected = try select(key, selector, now: now)
         var page = selected.standings?.erasedPlaces(at: offsets) ?? ErasedPlaces()
         page.season = selected.season?.id
@@ -28,10 +26,6 @@ extension Results {
         let mayPay = isBanned && leaderboard.seasons.contains { !leaderboard.rewards(of: $0.window).isEmpty }
         guard mayPay || !closed.isEmpty else { return }
         let key = Note.erasedMember(named: members.nextPlaceholder)
-        guard shard.mayWrite(revision: 3) else {
-            if isBanned { return }
-            return erasure.changes.append { shard.note(key, ErasedMember(hiddenSince: hiding), in: leaderboard, &$0) }
-        }
         let pseudonym = members.nextPseudonym(of: erasure.user)
         var reviews = members.notes.reviews(of: erasure.user).filter { review in
             review.state == .open && closed.contains { !$0.isDraft && leaderboard.mayAffect($0, review) }
@@ -69,7 +63,7 @@ extension Results {
     private func noteRemoval(before erasure: PlayerErasure) {
         let (leaderboard, members) = (erasure.leaderboard, erasure.leaderboard.members)
         let hash = erasure.user.withUnsafeBytes { members.table.hash(of: $0) }
-        guard shard.mayWrite(revision: 3), members.withdrawn.values.contains(hash),
+        guard members.withdrawn.values.contains(hash),
             leaderboard.seasons.contains(where: leaderboard.keepsPlaces)
         else { return }
         let pseudonym = members.nextPseudonym(of: erasure.user)

@@ -64,7 +64,7 @@ extension Reviews {
         let main = parts.firstIndex { $0.dimension == first } ?? 0
         var findings = checker.findings(
             for: operation, by: member, in: whole.allTime, levels: boards, main: main, at: now)
-        for index in findings.indices where findings[index].rule.kind != .pace && shard.mayWrite(revision: 3) {
+        for index in findings.indices where findings[index].rule.kind != .pace {
             findings[index].levels = parts.map { FeedEvent.Dimension(name: $0.dimension, value: $0.value) }
         }
         return findings

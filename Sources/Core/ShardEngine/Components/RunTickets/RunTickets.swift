@@ -18,7 +18,7 @@ package struct RunTickets {
     /// Gives a leaderboard with runs the keys that it lacks. Its own seed can't replace them, because hashes reveal that.
     package func storeKeys(of key: LeaderboardKey, random: () -> UInt64, into record: inout RecordBuilder) {
         guard let whole = shard.inMemory(key), whole.form.hasRunRule, whole.kind == .leaderboard,
-            shard.mayWrite(revision: 3), record.hasRoom(for: 128)
+            record.hasRoom(for: 128)
         else { return }
         for note in [TicketNote.seedKey, TicketNote.signingKey] where whole.members.notes[note] == nil {
             shard.setNote(note, (0..<4).map { _ in random() }.withUnsafeBytes { Array($0) }, in: whole, &record)
@@ -49,7 +49,7 @@ package struct RunTickets {
         if let clear = lastClear(of: levels, in: whole) { start = max(start, clear) }
         var ticket = Ticket(id: random[0], startedAt: start, expiresAt: end)
         guard let text = user.withUnsafeBytes({ ticket.sign(for: $0, on: levels, season: season?.name, in: whole) })
-        else { throw .objection(shard.mayWrite(revision: 3) ? .busy : .olderNodes) }
+        else { throw .objection(.busy) }
         return IssuedTicket(text: text, seed: ticket.seed, expiresAt: end)
     }
 

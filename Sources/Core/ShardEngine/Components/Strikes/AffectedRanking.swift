@@ -127,8 +127,7 @@ extension Strikes {
     /// Events have the real time, and nothing else says what a test clock showed then.
     func noteRealTime(ofSnapshot slot: Leaderboard.SeasonSlot, in whole: Leaderboard, into record: inout RecordBuilder)
     {
-        guard whole.form.definition.clockOffsetMilliseconds != 0, whole.showsAllTime(slot.window), !whole.kind.isPart,
-            shard.mayWrite(revision: 3)
+        guard whole.form.definition.clockOffsetMilliseconds != 0, whole.showsAllTime(slot.window), !whole.kind.isPart
         else { return }
         shard.note(slot.note.realTime, Milestone(reviewCount: whole.reviewCount, at: record.time), in: whole, &record)
     }

@@ -40,12 +40,9 @@ struct UploadAttempt {
     }
 
     /// What to log. The progress is renewed with every block, so that it expires last.
-    ///
-    /// - Parameter blockCountMax: how many new blocks the table takes
-    func operations(blockCountMax: Int) -> [UploadOperation] {
+    var operations: [UploadOperation] {
         var operations: [UploadOperation] = []
         for (index, block) in blocks.sorted(by: { $0.key < $1.key }) where block.refused != block.stored {
-            guard block.stored != 0 || operations.count < blockCountMax else { continue }
             operations.append(UploadOperation(upload: name(ofBlock: index), line: block.refused))
         }
         if operations.isEmpty, lastLine == covered { return [] }

@@ -61,7 +61,6 @@ package struct Uploads {
 
     private func needsKeys(_ batch: SubmissionBatch, at indices: [Int], project: String) -> Bool {
         if table.line(of: UploadTable.overflow(of: project), at: shard.time) > 0 { return true }
-        guard shard.mayWrite(revision: 3) else { return false }
         if batch.isFromPlayer || table.share[project] >= Self.projectCountMax { return true }
         // Each block may have a refused line, and each moved leaderboard has its own progress.
         let blockCount =
@@ -105,9 +104,7 @@ package struct Uploads {
             return
         }
         for attempt in attempts.all {
-            // Beside older nodes, `prepare` hasn't made sure of room.
-            let room = shard.mayWrite(revision: 3) ? .max : table.capacity / 4 - table.count
-            for operation in attempt.operations(blockCountMax: room) { apply(shard.log(operation, into: &record)) }
+            for operation in attempt.operations { apply(shard.log(operation, into: &record)) }
         }
     }
 
@@ -132,7 +129,7 @@ extension Uploads: ShardComponent {
             .projectErasure:
             break
         case .purge(let project):
-            guard table.share[project] > 0, shard.mayWrite(revision: 3) else { return }
+            guard table.share[project] > 0 else { return }
             apply(shard.log(UploadOperation(upload: UploadTable.overflow(of: project), line: 0), into: &record))
         }
     }
@@ -159,9 +156,9 @@ extension Uploads: ManifestTable {
     /// The line of a moved leaderboard's prefix between `accept` and `admit`.
     private static let acceptedLine: UInt64 = 2
 
-    /// Logs that a moved leaderboard's progress counts. Only the receiver knows whether all its nodes read that.
+    /// Logs that a moved leaderboard's progress counts.
     func accept(_ parcel: Parcel, into record: inout RecordBuilder) {
-        guard let prefix = parcel.movedUploadPrefix, shard.mayWrite(revision: 3) else { return }
+        guard let prefix = parcel.movedUploadPrefix else { return }
         apply(shard.log(UploadOperation(upload: prefix, line: Self.acceptedLine), into: &record))
     }
 

@@ -40,7 +40,6 @@ package struct Clearing {
     ) throws(Refusal) -> ClearOutcome {
         let whole = try shard.defined(key, at: record.time)
         guard whole.kind == .leaderboard else { throw .unknownLeaderboard }
-        guard shard.mayWrite(revision: 3) else { throw .objection(.olderNodes) }
         var lineage = whole.lineage ?? Lineage(createdAt: whole.createdAt, steps: [])
         let (request, isUndo) = (command.requestKey.map { IDHash(of: Array($0.utf8)) }, command.undo != nil)
         if let request, let step = lineage.steps.last(where: { $0.request == request && $0.isUndo == isUndo }) {

@@ -66,7 +66,7 @@ final class TwoProjects: LeaderboardService, EventOutlet {
 
     func submit(_ batch: SubmissionBatch, project: String, upload: String?) -> [SubmissionAnswer] {
         var record = shard.makeRecord(at: now)
-        return shard.submit(
+        return shard.submitter.submitLines(
             batch, at: Array(batch.submissions.indices), project: project, upload: upload, into: &record
         )
         .map { SubmissionAnswer(.success($0), at: .start) }

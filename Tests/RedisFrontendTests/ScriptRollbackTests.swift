@@ -52,7 +52,7 @@ struct ScriptRollbackTests {
             submission.metadata = batch.append(#"{"skin":\#(chance.next() % 1000)}"#.utf8)
             batch.submissions.append(submission)
             record = shard.makeRecord(at: now)
-            shard.submit(batch, project: project, outcomes: &outcomes, into: &record)
+            shard.submitter.submitBatch(batch, project: project, outcomes: &outcomes, into: &record)
             if outcomes[0].isAccepted { acceptedCount += 1 }
             if record.isEmpty { continue }
             // Without adoptions, only operation 79 follows a score. Its five bytes remove the marks.

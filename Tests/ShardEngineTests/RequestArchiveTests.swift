@@ -84,7 +84,7 @@ struct RequestArchiveTests {
         #expect(throws: LoadError.self) { try send(100..<101, harness) }
         #expect(throws: LoadError.self) { try harness.store.pieces(of: 1) }
         let unloaded = harness.command { shard, record in
-            shard.submit(batch(["a1/0"]), at: [0], project: "p", upload: nil, into: &record)
+            shard.submitter.submitLines(batch(["a1/0"]), at: [0], project: "p", upload: nil, into: &record)
         }
         #expect(try unloaded.get()[0].refusal == .objection(.busy))
     }

@@ -86,7 +86,8 @@ struct ShardBench {
 
     private func submit(_ batch: SubmissionBatch, to shard: Shard) {
         var record = shard.makeRecord(at: Timestamp(milliseconds: 1))
-        _ = shard.submit(batch, at: Array(batch.submissions.indices), project: "default", upload: nil, into: &record)
+        _ = shard.submitter.submitLines(
+            batch, at: Array(batch.submissions.indices), project: "default", upload: nil, into: &record)
         _ = record.payload.count
     }
 

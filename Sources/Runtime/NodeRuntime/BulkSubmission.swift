@@ -38,7 +38,7 @@ final class BulkSubmission: ShardWork, @unchecked Sendable {
     func run(_ step: ShardStep, into record: inout RecordBuilder) {
         let earlierCount = answers.count
         answers.reserveCapacity(earlierCount + rest.count)
-        step.shard.submit(prepared, at: rest, project: project, upload: upload, into: &record) {
+        step.shard.submitter.submitLines(prepared, at: rest, project: project, upload: upload, into: &record) {
             step.slice?.pause(after: 1) == true
         } report: {
             answers.append(SubmissionAnswer(.success($0), at: .start))

@@ -68,7 +68,7 @@ extension ShardActor {
         try expect(place, of: project) { batch.names(in: project, at: indices, $0) }
         try admitWaiter(of: project)
         return try await write("submit", project: project) { shard, record in
-            shard.submit(prepared, at: indices, project: project, upload: upload, into: &record)
+            shard.submitter.submitLines(prepared, at: indices, project: project, upload: upload, into: &record)
         }.answers
     }
 

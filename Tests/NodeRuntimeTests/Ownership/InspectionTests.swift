@@ -192,7 +192,7 @@ extension ShardActor {
     fileprivate func spoil() {
         // With the same time, since that is compared as well.
         var record = shard.makeRecord(at: Timestamp(milliseconds: 0))
-        _ = shard.submit(SubmissionBatch(["eve"]), at: [0], project: "p", upload: nil, into: &record)
+        _ = shard.submitter.submitLines(SubmissionBatch(["eve"]), at: [0], project: "p", upload: nil, into: &record)
     }
 }
 

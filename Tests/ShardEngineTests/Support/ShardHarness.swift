@@ -65,10 +65,10 @@ final class ShardHarness {
         }
         return try command { shard, record in
             if upload == nil {
-                shard.submit(batch, project: project, outcomes: &outcomes, into: &record)
+                shard.submitter.submitBatch(batch, project: project, outcomes: &outcomes, into: &record)
                 return outcomes
             }
-            return shard.submit(
+            return shard.submitter.submitLines(
                 batch, at: Array(batch.submissions.indices), project: project, upload: upload, into: &record)
         }.get()
     }

@@ -41,6 +41,7 @@ extension Shard {
     package var levelClearing: LevelClearing { LevelClearing(shard: self) }
     package var partialRestore: PartialRestore { PartialRestore(shard: self) }
     package var quotas: Quotas { Quotas(shard: self) }
+    package var submitter: Submitter { Submitter(shard: self) }
 
     /// In the order in which they handle an event. A restore repeats strikes before it checks results, and an erasure
     /// keeps a player's places in results before it removes their reviews.

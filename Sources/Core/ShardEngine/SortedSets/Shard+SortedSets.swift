@@ -48,7 +48,7 @@ extension Shard {
         set = target
         guard target.isPlain else {
             let integer = target.hasIntegers ? Int64(exactly: score) : nil
-            return try submit(member, integer.map { .integer($0) } ?? .decimal(score), to: target, into: &record)
+            return try enterScore(member, integer.map { .integer($0) } ?? .decimal(score), to: target, into: &record)
         }
         let leaderboard = target.leaderboard
         let bits = target.bits(of: score)
@@ -180,7 +180,7 @@ extension Shard {
     package func admits(memberOf byteCount: Int) -> Bool { byteCount <= MemberTable.nameBytesMax }
 
     /// Submits a score to a leaderboard, whose rules decide about the result.
-    package func submit(
+    package func enterScore(
         _ member: UnsafeRawBufferPointer, _ score: Column.Value, to set: SortedSet, into record: inout RecordBuilder
     ) throws(Refusal) -> SetChange {
         guard 1...LeaderboardDefinition.userByteCountMax ~= member.count else { throw .unknownUser }
@@ -188,7 +188,7 @@ extension Shard {
         if set.leaderboard.form.isTournament { throw .leaderboardExists }
         if set.leaderboard.kind.isInTrash { throw .unknownLeaderboard }
         if fences.omits(member, in: set.leaderboard.key.project, at: record.time) { return .unchanged }
-        try submit(score, of: member, to: set.leaderboard, into: &record)
+        try submitter.submitValue(score, of: member, to: set.leaderboard, into: &record)
         guard spareOutcome.isAccepted else { return .unchanged }
         guard let previous = spareOutcome.previousScore else { return .added }
         // A later run with the same score changes only the time.

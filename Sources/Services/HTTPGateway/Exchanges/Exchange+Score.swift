@@ -41,7 +41,9 @@ struct ScoreState {
     }
 
     mutating func run(_ step: ShardStep, project: String, into record: inout RecordBuilder) {
-        step.shard.submit(batch, from: enteredCount, project: project, outcomes: &outcomes, into: &record) {
+        step.shard.submitter.submitBatch(
+            batch, from: enteredCount, project: project, outcomes: &outcomes, into: &record
+        ) {
             step.slice?.pause(after: 1) == true
         }
         enteredCount = outcomes.count

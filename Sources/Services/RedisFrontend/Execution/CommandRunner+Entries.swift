@@ -99,7 +99,7 @@ extension CommandRunner {
     ) throws(CommandError) -> Shard.SetChange {
         do throws(Refusal) {
             switch score {
-            case .integer(let score): return try shard.submit(member, .integer(score), to: set!, into: &record)
+            case .integer(let score): return try shard.enterScore(member, .integer(score), to: set!, into: &record)
             case .double(let score):
                 return try shard.set(member, known: known, to: score, in: &set, of: key, seed: seed, into: &record)
             }

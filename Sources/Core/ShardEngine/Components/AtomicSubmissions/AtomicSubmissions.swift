@@ -117,7 +117,7 @@ package struct AtomicSubmissions {
     }
 
     private func pass(
-        _ passage: Shard.Passage, _ batch: SubmissionBatch, in leaderboard: Leaderboard, isForPromise: Bool = false,
+        _ passage: Submitter.Passage, _ batch: SubmissionBatch, in leaderboard: Leaderboard, isForPromise: Bool = false,
         _ record: inout RecordBuilder
     ) -> [SubmissionOutcome] {
         if passage == .trial { shard.states.atomicSubmissions.demand = JointDemand() }
@@ -126,9 +126,9 @@ package struct AtomicSubmissions {
         return batch.bytes.withUnsafeBytes { bytes in
             batch.submissions.map { submission in
                 do throws(Refusal) {
-                    return try shard.submit(
-                        submission, in: bytes, project: leaderboard.key.project,
-                        offlineSecondsMax: batch.offlineSecondsMax, network: batch.network, passage, into: &record)
+                    return try shard.submitter.outcome(
+                        of: submission, from: batch, in: bytes, project: leaderboard.key.project, passage, into: &record
+                    )
                 } catch {
                     return SubmissionOutcome(status: .refused(error))
                 }

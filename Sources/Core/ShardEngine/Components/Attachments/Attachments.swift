@@ -144,12 +144,11 @@ package struct Attachments {
     }
 
     private func submitOnlyScore(
-        of batch: SubmissionBatch, project: String, _ passage: Shard.Passage, _ record: inout RecordBuilder
+        of batch: SubmissionBatch, project: String, _ passage: Submitter.Passage, _ record: inout RecordBuilder
     ) throws(Refusal) -> SubmissionOutcome {
         try batch.bytes.withBytes { bytes throws(Refusal) in
-            try shard.submit(
-                batch.submissions[0], in: bytes, project: project, offlineSecondsMax: batch.offlineSecondsMax,
-                network: batch.network, passage, into: &record)
+            try shard.submitter.outcome(
+                of: batch.submissions[0], from: batch, in: bytes, project: project, passage, into: &record)
         }
     }
 

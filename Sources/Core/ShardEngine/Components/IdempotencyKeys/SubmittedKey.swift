@@ -19,7 +19,7 @@ extension IdempotencyKeys {
     /// - Parameter earlier: gets the first outcome if this is a retry
     func requestKey(
         of submission: Submission, in bytes: UnsafeRawBufferPointer, isFromPlayer: Bool, to leaderboard: Leaderboard,
-        _ passage: Shard.Passage, at now: Timestamp, earlier: inout SubmissionOutcome
+        _ passage: Submitter.Passage, at now: Timestamp, earlier: inout SubmissionOutcome
     ) throws(Refusal) -> SubmittedKey {
         let (sent, user) = (bytes[submission.requestKey], bytes[submission.user])
         let scoped = isFromPlayer ? digester.scope(sent, of: user) : nil

@@ -1,0 +1,154 @@
+import Leaderboards
+import ShardModel
+
+// A score that has passed its checks (`Submitter.submit`) enters its rankings.
+extension Shard {
+    /// Opens the seasons of a submission that is allowed, and enters it everywhere.
+    func admit(
+        _ operation: inout SubmissionOperation, to leaderboard: Leaderboard, known: UInt32? = nil,
+        outcome: inout SubmissionOutcome, into record: inout RecordBuilder
+    ) throws(Refusal) {
+        if leaderboard.isPlainSet, let overlay = leaderboard.overlay {
+            return try adoptions.enter(operation, into: leaderboard, under: overlay, outcome: &outcome, &record)
+        }
+        let hasParts = leaderboard.form.hasParts
+        if !leaderboard.isOrderedByTime, !leaderboard.isPlainSet {
+            orderByTime(leaderboard, into: &record)
+        }
+        if hasParts, leaderboard.draft != nil { drafts.settleLevels(of: operation, in: leaderboard, into: &record) }
+        if hasParts { try closeDueSeasons(of: leaderboard, at: operation.at, into: &record) }
+        if leaderboard.form.hasSnapshots { try takeDueSnapshots(of: leaderboard, into: &record) }
+        operation.goesByTime = leaderboard.isOrderedByTime
+        if !leaderboard.form.definition.windows.isEmpty, leaderboard.openSeasons(at: operation.at) == nil {
+            try openSeasons(for: operation, leaderboard, into: &record)
+        }
+        let work: Int? = operation.attributes.isEmpty ? nil : leaderboard.members.seasonWork
+        defer { if let work { record.work += leaderboard.members.seasonWork &- work } }
+        if !operation.attributes.isEmpty { try groups.changeGroups(before: operation, in: leaderboard, into: &record) }
+        // The receipt follows the parts, so that a retry gets their outcomes too.
+        let defersReceipt = hasParts && !operation.requestKey.isEmpty
+        let requestKey = operation.requestKey
+        if defersReceipt { operation.requestKey = UnsafeRawBufferPointer(start: nil, count: 0) }
+        if mayHaveNotes, !leaderboard.kind.isPart, let checker = leaderboard.members.reviews?.checker {
+            try reviews.enter(
+                operation, checkedBy: checker, into: leaderboard, known: known, outcome: &outcome, &record)
+        } else {
+            try enter(operation, into: leaderboard, known: known, outcome: &outcome, &record)
+        }
+        if outcome.changesLead { announceLeaders(after: outcome, of: operation.user, in: leaderboard, &record) }
+        if hasParts {
+            operation.requestKey = requestKey
+            defer {
+                if defersReceipt { idempotencyKeys.logReceipt(outcome, of: operation, in: leaderboard, into: &record) }
+            }
+            try submitToParts(operation, of: leaderboard, addingTo: &outcome, into: &record)
+        }
+        if leaderboard.draft != nil { drafts.enterIntoDraft(operation, outcome, of: leaderboard, into: &record) }
+        if mayHaveNotes { inboxes.noteLeaders(after: outcome, of: operation.user, in: leaderboard, &record) }
+        if !operation.attributes.isEmpty { dimensionValues.startCounting(in: leaderboard, into: &record) }
+    }
+
+    /// Applies a submission whose seasons are open, and logs it.
+    func enter(
+        _ operation: SubmissionOperation, into leaderboard: Leaderboard, known: UInt32? = nil,
+        outcome: inout SubmissionOutcome, _ record: inout RecordBuilder
+    ) throws(Refusal) {
+        let start = record.byteCount
+        record.begin(operation.tag)
+        operation.write(to: &record.writer)
+        do {
+            try apply(operation, to: leaderboard, known: known, at: record.time, outcome: &outcome, &record.writer)
+        } catch {
+            record.writer.truncate(to: start)
+            record.operationCount -= 1
+            throw .score(error)
+        }
+    }
+
+    func orderByTime(_ leaderboard: Leaderboard, into record: inout RecordBuilder) {
+        begin(.orderByTime, in: &record)
+        record.writer.writeVarint(UInt64(leaderboard.number))
+        applyOrderByTime(leaderboard)
+    }
+
+    /// Operation 21: just the number of the leaderboard.
+    func applyOrderByTime(_ leaderboard: Leaderboard) {
+        leaderboard.orderByTime()
+        changed(leaderboard)
+    }
+
+    /// Opens the seasons that a score belongs to, unless the score will be refused.
+    private func openSeasons(
+        for operation: SubmissionOperation, _ leaderboard: Leaderboard, into record: inout RecordBuilder
+    ) throws(Refusal) {
+        var missing: [(window: WindowDefinition, season: Season)] = []
+        let now = leaderboard.time(at: record.time)
+        for window in leaderboard.definition.windows where operation.lateSeason(of: window.name) == nil {
+            if let season = try seasonToOpen(of: window, at: operation.at, in: leaderboard, now: now) {
+                if !operation.hasPassedTrial { try requireRoom(toOpen: season, of: window, in: leaderboard, now: now) }
+                missing.append((window, season))
+            }
+        }
+        if missing.isEmpty { return }
+        do { try leaderboard.check(operation) } catch { throw .score(error) }
+        record.work += missing.count * RecordBuilder.Work.newSeason
+        for (window, season) in missing { open(season, of: window, in: leaderboard, into: &record) }
+    }
+
+    /// Applies a submission, live or replayed. Writes what follows it in its record, to log or to compare that.
+    ///
+    /// Nothing changes if it throws.
+    func apply(
+        _ operation: SubmissionOperation, to leaderboard: Leaderboard, known: UInt32? = nil, at recordTime: Timestamp,
+        outcome: inout SubmissionOutcome, _ writer: inout ByteWriter
+    ) throws(ScoreError) {
+        try leaderboard.apply(operation, known: known, outcome: &outcome)
+        if !outcome.levels.isEmpty { outcome.levels.removeAll() }
+        advanceTime(to: recordTime)
+        leaderboard.noteScore(of: operation.user, at: time)
+        if leaderboard.kind.isPart {
+            // The run was already counted for the whole.
+        } else if outcome.isAccepted {
+            leaderboard.account?.counters.scoresAccepted &+= 1
+        } else {
+            leaderboard.account?.counters.scoresUnchanged &+= 1
+        }
+        changed(leaderboard)
+        let start = writer.count
+        outcome.write(to: &writer, windowNames: leaderboard.form.windowNames)
+        if !operation.requestKey.isEmpty {
+            writer.withBytes {
+                let receipt = ReceiptOperation(operation, outcome: UnsafeRawBufferPointer(rebasing: $0[start...]))
+                idempotencyKeys.remember(receipt, in: leaderboard)
+            }
+        }
+        if operation.goesByTime { leaderboard.writeValues(of: operation.user, to: &writer) }
+        if !strikes.watches.isEmpty { strikes.addToWatches(operation, outcome, of: leaderboard) }
+    }
+
+    func check(_ attributes: UnsafeRawBufferPointer, _ leaderboard: Leaderboard, _ passage: Submitter.Passage)
+        throws(Refusal)
+    {
+        let form = leaderboard.form
+        var (isUnknown, isUnlisted) = (false, false)
+        let isWellFormed = forEachAttribute(in: attributes) { name, value in
+            if let dimension = form.dimension(named: name) {
+                if !form.allows(value, dimension: dimension), !leaderboard.isDeclared(value, dimension: dimension) {
+                    isUnlisted = true
+                }
+            } else {
+                isUnknown = true
+            }
+        }
+        if isUnknown || !isWellFormed { throw .unknownDimension }
+        if isUnlisted, passage.isChecked { throw .objection(.unlistedValue) }
+    }
+}
+
+extension UnsafeRawBufferPointer {
+    subscript(slice: Submission.Slice) -> UnsafeRawBufferPointer {
+        slice.isEmpty
+            ? UnsafeRawBufferPointer(start: nil, count: 0)
+            : UnsafeRawBufferPointer(rebasing: self[Int(slice.offset)..<Int(slice.offset) + Int(slice.count)])
+    }
+}

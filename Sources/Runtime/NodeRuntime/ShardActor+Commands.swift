@@ -1,5 +1,6 @@
 internal import ClusterTopology
 internal import Leaderboards
+internal import Logging
 import NodeCalls
 internal import ShardEngine
 internal import ShardModel
@@ -94,7 +95,11 @@ extension ShardActor {
             if mayDoOwnWork { try await load(shard.largeSnapshots.missingForDueWork(at: clock.now())) }
             guard mayDoOwnWork else { return nil }
             let record = step("close seasons") { record in
-                hasMore = (shard.doDueWork(into: &record) > 0 || mayLeadOn) && shard.hasDueWork(at: record.time)
+                let count = shard.doDueWork(into: &record) { key, error in
+                    environment.logger.warning(
+                        "the timed work of \(key.project)/\(key.id) failed and will be retried: \(error)")
+                }
+                hasMore = (count > 0 || mayLeadOn) && shard.hasDueWork(at: record.time)
                 hasRoom = record.hasRoomForDueWork
             }
             let overdue = exchange(&shard.atomicSubmissions.overdue, with: [])

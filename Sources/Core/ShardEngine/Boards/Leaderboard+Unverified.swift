@@ -315,7 +315,4 @@ extension Leaderboard {
         guard nextRunCheck != nil, let check = members.runCheck else { return false }
         return min(check.search.due, check.release.due) != .never
     }
-
-    /// Checkpoints store only `nextDue`, since loading a leaderboard for a check would make another one due.
-    var nextDueInMemory: Timestamp? { min(nextDue ?? .never, nextRunCheck ?? .never).orNil }
 }

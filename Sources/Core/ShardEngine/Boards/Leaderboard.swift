@@ -326,16 +326,6 @@ final class Leaderboard {
         enlist()
     }
 
-    /// The real time at which a season may be sealed, an entry expires, a promise is overdue or a result may settle.
-    var nextDue: Timestamp? {
-        if kind.isInTrash { return DeletedLeaderboard(trashKey: key)?.expiresAt }
-        if kind == .playerDirectory { return hasRetiredNumbers ? createdAt : nextMarkSweep }
-        if !seasonsToCheck.isEmpty || levelPass != nil || isCleaningUp || isClearingLevel { return createdAt }
-        let own = min(nextClosing ?? .never, nextExpiry ?? .never, nextTicketSweep ?? .never).orNil
-        let real = min(own.map { form.definition.realTime(of: $0) } ?? .never, nextRunExpiry ?? .never)
-        return min(real, awakeMembers?.nextSettling ?? .never, draft?.state.expiresAt ?? .never).orNil
-    }
-
     /// The time of its clock at a real time.
     func time(at now: Timestamp) -> Timestamp { form.definition.time(at: now) }
 

@@ -34,7 +34,7 @@ extension Shard {
         try record.reserve(count)
         for (leaderboard, definition) in zip(all, definitions) { redefine(leaderboard, definition, into: &record) }
         (record.reservedByteCount, record.exemptByteCount) = (0, count)
-        for leaderboard in all { _ = doDueWork(in: leaderboard, into: &record) }
+        for leaderboard in all { _ = try doDueWork(in: leaderboard, into: &record) }
         return new
     }
 

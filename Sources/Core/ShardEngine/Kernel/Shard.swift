@@ -167,6 +167,12 @@ package final class Shard {
         return leaderboard
     }
 
+    /// The same for a caller that can fail. The node loads the leaderboard when the caller tries again.
+    func loaded(_ number: UInt32) throws(Refusal) -> Leaderboard {
+        guard case .resident(let leaderboard)? = leaderboards[number] else { throw .objection(.busy) }
+        return leaderboard
+    }
+
     /// Enters a leaderboard into the index, under its number and key.
     func register(_ leaderboard: Leaderboard) {
         leaderboards[leaderboard.number] = .resident(leaderboard)

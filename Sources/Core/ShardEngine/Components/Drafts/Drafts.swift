@@ -135,7 +135,7 @@ package struct Drafts {
         let leaderboard = try shard.resident(key, at: record.time)
         if leaderboard.hasLaggingLevels { try settleLevels(of: key, into: &record) }
         // Seasons that are over close by the rules under which they were played.
-        _ = shard.doDueWork(in: leaderboard, into: &record)
+        _ = try shard.doDueWork(in: leaderboard, into: &record)
         let now = leaderboard.time(at: record.time)
         guard let draft = leaderboard.draft, draft.state.isAdopted != isAdopted, leaderboard.isDraftReady,
             leaderboard.conflict(with: draft) == nil, now < leaderboard.nextClosing ?? .never

@@ -48,21 +48,13 @@ package struct LevelClearing {
         return shard.levels.change(of: id, in: whole, isChange: false)
     }
 
-    /// Returns 1 if a clear was under way, otherwise 0.
-    func doDueWork(in whole: Leaderboard, into record: inout RecordBuilder) -> Int {
-        guard whole.isClearingLevel, let note = whole.members.notes.firstKey(from: Note.clearingLevels),
-            shard.missingParts(of: whole).isEmpty
-        else { return 0 }
-        if record.hasRoomForDueWork { try? step(LevelID(note: note), of: whole, workMax: Shard.dueWorkMax, &record) }
-        return 1
-    }
-
     private func step(_ id: LevelID, of whole: Leaderboard, workMax: Int, _ record: inout RecordBuilder) throws(Refusal)
     {
         let level = LeaderboardPart(
             whole: whole.key, dimension: whole.form.definition.dimensions[id.dimension],
             value: String(decoding: id.value, as: UTF8.self))
-        if let part = shard.number(of: level, in: whole).map(shard.residentLeaderboard) {
+        if let number = shard.number(of: level, in: whole) {
+            let part = try shard.loaded(number)
             try shard.takeDueSnapshots(of: whole, closingOthers: true, into: &record)
             try catchUp(part, with: whole, &record)
             try removePlayers(of: part, level, from: whole, workMax: workMax, &record)
@@ -86,8 +78,7 @@ package struct LevelClearing {
         let prefix = LeaderboardPart(whole: whole.key, dimension: level.dimension, value: "").key.id.utf8
         var (siblings, crossing) = ([Leaderboard](), [Leaderboard]())
         let hasOneDimension = whole.form.definition.runDimensions.count == 1
-        for other in shard.partNumbers(of: whole).map(shard.residentLeaderboard)
-        where other !== part && other.kind == .part {
+        for other in try shard.partNumbers(of: whole).map(shard.loaded) where other !== part && other.kind == .part {
             let isSibling = hasOneDimension || other.key.id.utf8.starts(with: prefix)
             if isSibling { siblings.append(other) } else { crossing.append(other) }
         }
@@ -133,6 +124,28 @@ package struct LevelClearing {
         for (season, entry) in changes {
             shard.rewriteEntry(of: user, in: season, of: leaderboard, to: entry, into: &record)
         }
+    }
+}
+
+// Continues a clear whose caller is gone.
+extension LevelClearing: TimedWork {
+    static func due(in whole: Leaderboard) -> Due? { Due(nowIf: whole.isClearingLevel, in: whole) }
+
+    func missing(for whole: Leaderboard, at now: Timestamp, pinning pinned: inout [Members]) -> [MissingPiece] {
+        whole.isClearingLevel ? shard.missingParts(of: whole) : []
+    }
+
+    func step(in whole: Leaderboard, into record: inout RecordBuilder) throws(Refusal) -> Int {
+        guard whole.isClearingLevel, let note = whole.members.notes.firstKey(from: Note.clearingLevels),
+            shard.missingParts(of: whole).isEmpty
+        else { return 0 }
+        guard record.hasRoomForDueWork else { return 1 }
+        record.isPutOff = false
+        do { try step(LevelID(note: note), of: whole, workMax: Shard.dueWorkMax, &record) } catch {
+            // Without room, it continues in the next record.
+            if !record.isPutOff { throw error }
+        }
+        return 1
     }
 }
 

@@ -1,7 +1,7 @@
 package import Leaderboards
-import ShardModel
+package import ShardModel
 
-// Seasons that have ended and entries that have expired. At midnight much is due at once, and scores come first: the
+// The `TimedWork` that is due. At midnight much is due at once, and scores come first: the
 // leaderboards are found once and worked on a few at a time.
 extension Shard {
     /// The `Work` after which a step takes no further leaderboard.
@@ -71,19 +71,19 @@ extension Shard {
         findDueWork(at: now)
         var pinned: [Members] = []
         defer { usage.residents.dueQueue.pinned = pinned }
-        return usage.residents.dueQueue.nextStep.flatMap { number -> [MissingPiece] in
+        let pieces = usage.residents.dueQueue.nextStep.flatMap { number -> [MissingPiece] in
             switch leaderboards[number] {
             case .stored(let stored): return [.leaderboard(stored)]
             case .resident(let leaderboard):
-                if let season = leaderboard.missingSeasonToCheck { return [season] }
-                if leaderboard.isClearingLevel { return missingParts(of: leaderboard) }
-                let expires = leaderboard.form.expires || leaderboard.form.definition.expiry.seasonsKept != nil
-                if expires, let whole = missingWhole(whole(of: leaderboard.key)) { return [whole] }
-                return results.missingForLevelPass(of: leaderboard, at: now, pinning: &pinned)
-                    + runs.missingForCheck(of: leaderboard, at: now, pinning: &pinned)
+                return leaderboard.kind.timedWork.flatMap {
+                    $0.init(shard: self).missing(for: leaderboard, at: now, pinning: &pinned)
+                }
             case nil: return []
             }
         }
+        // Many levels, and several kinds of work, may need the same leaderboard.
+        var seen = Set<MissingPiece>()
+        return pieces.filter { seen.insert($0).inserted }
     }
 
     private func findDueWork(at now: Timestamp) {
@@ -96,12 +96,14 @@ extension Shard {
         usage.residents.dueQueue = DueQueue(found, at: now, nextDue: next)
     }
 
-    /// Seals seasons that are due, and removes entries that have expired, in the next few leaderboards. Stops when the
-    /// record is large enough. Returns how many there were.
+    /// Does the timed work of the next few leaderboards. Stops when the record is large enough. Returns how many things
+    /// it did.
     ///
     /// Precondition: everything that `missingForDueWork(at:)` returns is loaded. Other leaderboards wait.
     @discardableResult
-    package func doDueWork(into record: inout RecordBuilder) -> Int {
+    package func doDueWork(
+        into record: inout RecordBuilder, failed: (LeaderboardKey, Refusal) -> Void = { _, _ in }
+    ) -> Int {
         findDueWork(at: record.time)
         defer { usage.residents.dueQueue.pinned = [] }
         var count = 0
@@ -110,7 +112,10 @@ extension Shard {
             if case .resident(let leaderboard)? = leaderboards[number], let due = leaderboard.nextDueInMemory,
                 due <= record.time, !moves.isAway(whole(of: leaderboard.key))
             {
-                count += doDueWork(in: leaderboard, into: &record)
+                do { count += try doDueWork(in: leaderboard, into: &record) } catch {
+                    // It stays due, and the others go on.
+                    failed(leaderboard.key, error)
+                }
                 guard record.hasRoomForDueWork, record.work < workEnd else {
                     if count > 0 { usage.residents.dueQueue.postponeFirst() }
                     return count
@@ -121,37 +126,33 @@ extension Shard {
         return count
     }
 
-    func doDueWork(in leaderboard: Leaderboard, into record: inout RecordBuilder) -> Int {
-        if leaderboard.kind.isInTrash {
-            discard(leaderboard.number, into: &record)
-            return 1
+    /// Lets each kind of timed work take a step.
+    ///
+    /// - Throws: the first error of a step, after the others have had their turn
+    func doDueWork(in leaderboard: Leaderboard, into record: inout RecordBuilder) throws(Refusal) -> Int {
+        var (count, failure) = (0, Refusal?.none)
+        for work in leaderboard.kind.timedWork {
+            do { count += try work.init(shard: self).step(in: leaderboard, into: &record) } catch {
+                failure = failure ?? error
+            }
         }
-        if leaderboard.kind == .playerDirectory {
-            let count = accounts.removeExpiredMarks(from: leaderboard, into: &record)
-            return count + follows.continueRetiring(in: leaderboard, into: &record)
-        }
-        if leaderboard.draft?.state.expiresAt ?? .never <= record.time {
-            let count = drafts.byteCount(toRemoveDraftOf: leaderboard, &record)
-            if record.hasRoom(for: count) { drafts.removeDraft(of: leaderboard, into: &record) }
-        }
-        var count = atomicSubmissions.findOverdue(in: leaderboard, into: &record)
-        count += results.settleResults(of: leaderboard, into: &record)
-        count += runs.expire(in: leaderboard, into: &record)
-        count += runs.check(leaderboard, into: &record)
-        var run = ClosingRun()
-        for slot in leaderboard.seasons where !slot.isClosed {
-            guard leaderboard.closing(of: slot) <= leaderboard.time(at: record.time) else { continue }
-            if !record.hasRoomForDueWork { return count }
-            let logged = record.operationCount
-            let isPostponed = runs.postpones(slot, of: leaderboard, into: &record)
-            if !isPostponed { close(slot, of: leaderboard, &run, into: &record) }
-            if !isPostponed || record.operationCount > logged { count += 1 }
-        }
-        count += results.continueLevelPasses(of: leaderboard, into: &record)
-        count += tickets.forgetExpired(in: leaderboard, into: &record)
-        count += levelClearing.doDueWork(in: leaderboard, into: &record)
-        let expiredCount = removeExpired(from: leaderboard, into: &record)
-        if expiredCount > 0, leaderboard.kind.isPart { inMemory(whole(of: leaderboard.key))?.recheckRuns() }
-        return count + expiredCount + continueCleanup(of: leaderboard, into: &record)
+        if let failure { throw failure }
+        return count
     }
+}
+
+extension KeyKind {
+    /// In the order of their steps.
+    var timedWork: [any TimedWork.Type] {
+        isInTrash ? Self.workInTrash : self == .playerDirectory ? Self.workOfDirectories : Self.workOfRankings
+    }
+
+    private static let workInTrash: [any TimedWork.Type] = [TrashExpiry.self]
+    private static let workOfDirectories: [any TimedWork.Type] = [MarkExpiry.self, LinkRetirement.self]
+    /// Runs come before a closing, which may wait for them. What removes entries follows it, so that they stay in the season.
+    private static let workOfRankings: [any TimedWork.Type] = [
+        DraftExpiry.self, OverdueSearch.self, ReviewedResults.self, RunExpiry.self, RunChecks.self,
+        SeasonClosing.self,
+        LevelPasses.self, TicketExpiry.self, LevelClearing.self, EntryExpiry.self, SeasonCleanup.self,
+    ]
 }

@@ -1,0 +1,38 @@
+import Leaderboards
+
+/// Ends the waits of runs that got no verdict, and deletes old runs.
+struct RunExpiry: TimedWork {
+    let shard: Shard
+
+    static func due(in whole: Leaderboard) -> Due? {
+        Due(at: whole.nextRunExpiry)
+    }
+
+    func missing(for whole: Leaderboard, at now: Timestamp, pinning pinned: inout [Members]) -> [MissingPiece] {
+        []
+    }
+
+    func step(in whole: Leaderboard, into record: inout RecordBuilder) -> Int {
+        shard.runs.expire(in: whole, into: &record)
+    }
+}
+
+/// Asks for verdicts on unverified entries that have moved up, and releases the results that waited for them.
+struct RunChecks: TimedWork {
+    let shard: Shard
+
+    static func due(in owner: Leaderboard) -> Due? {
+        var due = Due(at: owner.nextRunCheck)
+        // Loading a leaderboard for a check would make another one due.
+        due?.outlastsEviction = false
+        return due
+    }
+
+    func missing(for owner: Leaderboard, at now: Timestamp, pinning pinned: inout [Members]) -> [MissingPiece] {
+        shard.runs.missingForCheck(of: owner, at: now, pinning: &pinned)
+    }
+
+    func step(in owner: Leaderboard, into record: inout RecordBuilder) -> Int {
+        shard.runs.check(owner, into: &record)
+    }
+}

@@ -16,6 +16,12 @@ enum LifecycleOperation: CaseIterable {
     /// Brings back the first copy of the leaderboard. This and the next two delete the served copy.
     case undeletion
     case recreation, restore, reranking, erasure, selfErasure, export, purge
+    /// Ends the day early, and closes it.
+    case closing
+    /// Gives another player an entry, and takes it away again.
+    case rewrite
+    /// Of a level that only another player has played, if the leaderboard has levels.
+    case levelClear
 }
 
 // Each operation takes the steps that a node or the CLI takes.
@@ -54,6 +60,9 @@ extension TestProject {
         case .erasure: try erase(.complete)
         case .selfErasure: try erase(.keepingBansAndSeats)
         case .export: _ = try export()
+        case .closing: if hasBoard { try closeSeasons() }
+        case .rewrite: if hasBoard { try rewrite() }
+        case .levelClear: if hasBoard { try clearLevel() }
         case .purge:
             for harness in cluster.all {
                 while try !harness.loading({ $0.missing(toPurge: name) }).commit({ try $0.purge(name, into: &$1) }) {}

@@ -91,7 +91,7 @@ struct ContractModel {
         case .move:
             // Deleted copies travel with the served one.
             if contract.endedBy.contains(operation), served != nil { holders = [:] }
-        case .reranking: end(by: operation)
+        case .reranking, .closing, .rewrite, .levelClear: end(by: operation)
         case .deletion: serve(nil)
         case .undeletion: serve(isPurged ? nil : .original)
         case .recreation: serve(.recreated)

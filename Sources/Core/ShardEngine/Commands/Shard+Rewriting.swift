@@ -29,12 +29,12 @@ extension Shard {
             preconditionFailure("the ranking isn't in memory, or the entry doesn't fit its definition")
         }
         changed(leaderboard)
-        if mayHaveNotes { inMemory(whole(of: leaderboard.key))?.recheckRuns() }
         RewriteOperation(
             leaderboard: leaderboard.number, season: season, user: user, entry: entry, earlierTieCount: earlierTieCount,
             content: content
         )
         .write(to: &record.writer)
+        if season?.window.isDraftWindow != true { broadcast(.rewrite(leaderboard, user: user, season), into: &record) }
     }
 
     func replay(_ operation: RewriteOperation, reading read: (SealedSeason) throws(LoadError) -> Void)

@@ -30,16 +30,7 @@ extension Shard {
             (operation.isBackfill, operation.identity) = (isBackfill, leaderboard.identity(of: slot))
         }
         apply(log(operation, into: &record))
-        overall.fixTerms(of: slot, in: leaderboard, into: &record)
-        if !isBackfill, let index = leaderboard.index(ofSeason: slot.season.id, window: slot.window) {
-            results.storeResult(ofSeasonAt: index, in: leaderboard, into: &record)
-        } else if isBackfill, leaderboard.reviewCount > 0 {
-            // It has no result, but its group totals also depend on which reviews came before the closing.
-            let closing = Milestone(reviewCount: leaderboard.reviewCount, at: leaderboard.time(at: record.time))
-            note(slot.note.closing, closing, in: leaderboard, &record)
-        }
-        strikes.noteRealTime(ofSnapshot: slot, in: leaderboard, into: &record)
-        groups.fixGroupRules(of: slot, in: leaderboard, into: &record)
+        broadcast(.closing(leaderboard, slot, wasBackfill: isBackfill), into: &record)
         dropped = dropSeasons(after: slot, of: leaderboard, &run, into: &record)
     }
 

@@ -44,13 +44,15 @@ extension Shard {
     package var submitter: Submitter { Submitter(shard: self) }
 
     /// In the order in which they handle an event. A restore repeats strikes before it checks results, and an erasure
-    /// keeps a player's places in results before it removes their reviews.
+    /// keeps a player's places in results before it removes their reviews. A transaction refuses a level
+    /// clear before that drops a draft.
     static let componentTypes: [any ShardComponent.Type] = [
         RedisValues.self, CrossShardTransactions.self, IdempotencyKeys.self, Uploads.self, Adoptions.self, Bans.self,
         Levels.self,
-        Tournaments.self, Groups.self, Strikes.self, Results.self, Reviews.self, Attachments.self, Drafts.self,
-        OverallStandings.self,
-        AtomicSubmissions.self, Exports.self, Profiles.self, PlayerAccounts.self, Tombstones.self, ErasureLog.self,
+        Tournaments.self, Groups.self, Strikes.self, OverallStandings.self, Results.self, Reviews.self,
+        Attachments.self,
+        AtomicSubmissions.self, Drafts.self, Exports.self, Profiles.self, PlayerAccounts.self, Tombstones.self,
+        ErasureLog.self,
         Trash.self, DimensionValues.self, ErasureFences.self, LargeSnapshots.self,
         Follows.self, Circles.self,
         Inboxes.self, VerifiedRuns.self, RunTickets.self,
@@ -69,7 +71,7 @@ extension Shard {
 
     /// Puts an event to all components, which may refuse it.
     func propose(_ event: LifecycleEvent, into record: inout RecordBuilder) throws(Refusal) {
-        for component in components { try component.handle(event, into: &record) }
+        for type in Self.componentTypes { try type.init(shard: self).handle(event, into: &record) }
     }
 
     /// The same for an event that can't be refused.

@@ -40,8 +40,8 @@ enum Payer {
     case allowance
 }
 
-/// An operation on more than one kind of state. Throwing refuses a creation, redefinition, re-ranking, undeletion or
-/// purge, and keeps what earlier components have logged. The others can't be refused.
+/// An operation on more than one kind of state. Throwing refuses a creation, redefinition, re-ranking, undeletion,
+/// level clear or purge, and keeps what earlier components have logged. The others can't be refused.
 enum LifecycleEvent {
     /// A leaderboard is about to be created, possibly with the id of a deleted one.
     case creation(LeaderboardKey)
@@ -60,6 +60,12 @@ enum LifecycleEvent {
     case selfErasure(PlayerErasure)
     /// The last step of both, for state outside leaderboards.
     case projectErasure(ProjectErasure)
+    /// A season of a leaderboard or level has just closed. The slot is as it was before.
+    case closing(Leaderboard, Leaderboard.SeasonSlot, wasBackfill: Bool)
+    /// An entry was set or removed regardless of its scores, as by a strike. Not sent for the rankings of a draft.
+    case rewrite(Leaderboard, user: [UInt8], SeasonName?)
+    /// A level is about to lose its entries in all open rankings.
+    case levelClear(Leaderboard, LevelName)
     /// All keys of a deleted project are gone. Repeated until no component logs anything.
     case purge(project: String)
 }

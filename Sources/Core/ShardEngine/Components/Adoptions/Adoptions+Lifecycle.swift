@@ -21,7 +21,8 @@ extension Adoptions: ShardComponent {
             }
         case .purge(let project):
             if shard.usage[project]?.adoptions.isEmpty == false { carryOut(.purge(project: project), into: &record) }
-        case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .erasure, .selfErasure:
+        case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .erasure, .selfErasure,
+            .closing, .rewrite, .levelClear:
             break
         }
     }

@@ -170,11 +170,14 @@ extension AtomicSubmissions: ShardComponent {
     }
     static let payer = Payer.project
 
-    func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) {
+    func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) throws(Refusal) {
         switch event {
+        case .levelClear(let whole, _): if !whole.promises.isEmpty { throw .objection(.busy) }
         // A deletion waits for promises, and `RestoreSource.settle` has finished those of a backup.
         case .deletion, .partialRestore: break
-        case .creation, .redefinition, .reranking, .undeletion, .erasure, .selfErasure, .projectErasure, .purge: break
+        case .creation, .redefinition, .reranking, .undeletion, .erasure, .selfErasure, .projectErasure, .purge,
+            .closing, .rewrite:
+            break
         }
     }
 

@@ -209,7 +209,8 @@ extension Attachments: ShardComponent {
         case .erasure(let erasure), .selfErasure(let erasure):
             // Complete attachments go with their entries.
             erasure.removeNotes(AttachmentNote.uploads(of: erasure.user))
-        case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .projectErasure, .purge:
+        case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .projectErasure, .purge,
+            .closing, .rewrite, .levelClear:
             break
         }
     }

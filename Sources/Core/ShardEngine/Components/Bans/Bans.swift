@@ -57,7 +57,9 @@ extension Bans: ShardComponent {
             for user in bannedUsers(of: project, after: nil, limit: Self.purgedBanCountMax) {
                 shard.changeBan(to: false, project: project, user: user, isTold: false, into: &record)
             }
-        case .creation, .redefinition, .reranking, .deletion, .undeletion, .erasure, .selfErasure: break
+        case .creation, .redefinition, .reranking, .deletion, .undeletion, .erasure, .selfErasure, .closing, .rewrite,
+            .levelClear:
+            break
         }
     }
 

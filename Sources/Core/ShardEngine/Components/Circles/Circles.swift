@@ -151,7 +151,8 @@ extension Circles: ShardComponent {
                 guard let member = member(.user(user), of: circle.id, in: project) else { continue }
                 erasure.changes.append { remove(member, from: circle, in: project, &$0) }
             }
-        case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .projectErasure, .purge:
+        case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .projectErasure, .purge,
+            .closing, .rewrite, .levelClear:
             break
         }
     }

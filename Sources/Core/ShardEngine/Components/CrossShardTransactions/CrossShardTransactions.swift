@@ -139,7 +139,7 @@ extension CrossShardTransactions: ShardComponent {
     func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) {
         switch event {
         case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .erasure, .selfErasure,
-            .projectErasure, .purge:
+            .projectErasure, .purge, .closing, .rewrite, .levelClear:
             break
         }
     }

@@ -347,14 +347,17 @@ extension Drafts: ShardComponent {
     }
     static let payer = Payer.player
 
-    func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) {
+    func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) throws(Refusal) {
         switch event {
+        // It has the old scores, which adopting or undoing it would bring back. None can start during the clear.
+        case .levelClear(let whole, _): try dropDraft(of: whole.key, into: &record)
         case .erasure(let erasure), .selfErasure(let erasure):
             let (leaderboard, user) = (erasure.leaderboard, erasure.user)
             erasure.changes.append { eraseReplayNotes(of: user, in: leaderboard, &$0) }
         // `RestoreSource.settle` has removed the draft.
         case .partialRestore: break
-        case .creation, .redefinition, .reranking, .deletion, .undeletion, .projectErasure, .purge: break
+        case .creation, .redefinition, .reranking, .deletion, .undeletion, .projectErasure, .purge, .closing, .rewrite:
+            break
         }
     }
 

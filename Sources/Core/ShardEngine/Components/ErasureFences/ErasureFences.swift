@@ -115,7 +115,9 @@ extension ErasureFences: ShardComponent {
         // A fence is raised before these, and lifted after them.
         case .erasure, .selfErasure, .projectErasure: break
         case .purge(let project): state.projects[project] = nil
-        case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore: break
+        case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .closing, .rewrite,
+            .levelClear:
+            break
         }
     }
 

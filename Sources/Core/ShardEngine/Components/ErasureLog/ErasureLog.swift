@@ -113,7 +113,8 @@ extension ErasureLog: ShardComponent {
         switch event {
         // `listErasure` is the first step of an erasure.
         case .erasure, .selfErasure: break
-        case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .projectErasure, .purge:
+        case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .projectErasure, .purge,
+            .closing, .rewrite, .levelClear:
             break
         }
     }

@@ -118,7 +118,8 @@ extension Exports: ShardComponent {
         switch event {
         case .projectErasure(let erasure):
             for export in frozen where export.project == erasure.project { export.omit(erasure.user) }
-        case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .erasure, .selfErasure:
+        case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .erasure, .selfErasure,
+            .closing, .rewrite, .levelClear:
             break
         case .purge(let project): frozen.removeAll { $0.project == project }
         }

@@ -174,7 +174,8 @@ extension Follows: ShardComponent {
                 if keepsBlocks { return graph.retireKeepingBlocks(user, &record) }
                 graph.retire(user, heir: nil, &record)
             }
-        case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .projectErasure, .purge:
+        case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .projectErasure, .purge,
+            .closing, .rewrite, .levelClear:
             break
         }
     }

@@ -14,7 +14,9 @@ extension IdempotencyKeys: ShardComponent {
             if hasRecent { changeArchive(.purgeRecent(project: project), into: &record) }
         // A retry must not bring an erased score back.
         case .erasure, .selfErasure, .projectErasure: break
-        case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore: break
+        case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .closing, .rewrite,
+            .levelClear:
+            break
         }
     }
 

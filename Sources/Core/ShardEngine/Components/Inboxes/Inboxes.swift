@@ -138,7 +138,8 @@ extension Inboxes: ShardComponent {
             guard erasure.user.count <= LeaderboardDefinition.userByteCountMax else { return }
             erasure.removeNotes(InboxNote.marks(of: erasure.user))
             erasure.removeNotes(InboxNote.records(of: erasure.user))
-        case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .projectErasure, .purge:
+        case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .projectErasure, .purge,
+            .closing, .rewrite, .levelClear:
             break
         }
     }

@@ -109,7 +109,9 @@ extension LargeSnapshots: ShardComponent {
     /// A copy has no names, leaves with its ranking, and is outdated by any change of it.
     func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) {
         switch event {
-        case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore: break
+        case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .closing, .rewrite,
+            .levelClear:
+            break
         case .erasure, .selfErasure, .projectErasure, .purge: break
         }
     }

@@ -143,7 +143,9 @@ extension Levels: ShardComponent {
             }
         // Levels return as the backup has them, which is how a mistaken clear is undone.
         case .partialRestore: break
-        case .creation, .redefinition, .reranking, .deletion, .undeletion, .projectErasure, .purge: break
+        case .creation, .redefinition, .reranking, .deletion, .undeletion, .projectErasure, .purge, .closing, .rewrite,
+            .levelClear:
+            break
         }
     }
 

@@ -180,6 +180,7 @@ extension OverallStandings: ShardComponent {
 
     func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) {
         switch event {
+        case .closing(let whole, let slot, _): fixTerms(of: slot, in: whole, into: &record)
         case .deletion(let leaderboard): drop(leaderboard.number)
         case .projectErasure(let erasure):
             // Exports can omit only the rows that they have copied.
@@ -188,7 +189,9 @@ extension OverallStandings: ShardComponent {
                     if let slot = board.members.find(erasure.user).flatMap(board.slot) { board.willChange(slot) }
                 }
             }
-        case .creation, .redefinition, .reranking, .undeletion, .partialRestore, .erasure, .selfErasure, .purge: break
+        case .creation, .redefinition, .reranking, .undeletion, .partialRestore, .erasure, .selfErasure, .purge,
+            .rewrite, .levelClear:
+            break
         }
     }
 

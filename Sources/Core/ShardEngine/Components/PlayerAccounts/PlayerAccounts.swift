@@ -196,7 +196,8 @@ extension PlayerAccounts: ShardComponent {
         case .erasure(let erasure):
             erasure.removeNotes(AccountNote.banCauses.key(erasure.user))
             eraseMarks([.source, .block], erasure)
-        case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .projectErasure, .purge:
+        case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .projectErasure, .purge,
+            .closing, .rewrite, .levelClear:
             break
         }
     }

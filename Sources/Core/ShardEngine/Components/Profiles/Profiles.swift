@@ -146,7 +146,8 @@ extension Profiles: ShardComponent {
             let (directory, user, isOwn) = (erasure.leaderboard, erasure.user, erasure.kind != .complete)
             guard directory.kind.policy.erased == .byProfile else { return }
             erasure.changes.append { erase(user, from: directory, keepsResets: isOwn, into: &$0) }
-        case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .projectErasure, .purge:
+        case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .projectErasure, .purge,
+            .closing, .rewrite, .levelClear:
             break
         }
     }

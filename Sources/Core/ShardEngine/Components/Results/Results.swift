@@ -37,8 +37,20 @@ package struct Results {
         return result
     }
 
+    private func noteClosing(
+        of slot: Leaderboard.SeasonSlot, in leaderboard: Leaderboard, isBackfill: Bool, into record: inout RecordBuilder
+    ) {
+        if !isBackfill, let index = leaderboard.index(ofSeason: slot.season.id, window: slot.window) {
+            storeResult(ofSeasonAt: index, in: leaderboard, into: &record)
+        } else if isBackfill, leaderboard.reviewCount > 0 {
+            // It has no result, but its group totals also depend on which reviews came before the closing.
+            let closing = Milestone(reviewCount: leaderboard.reviewCount, at: leaderboard.time(at: record.time))
+            shard.note(slot.note.closing, closing, in: leaderboard, &record)
+        }
+    }
+
     /// Stores the rules of a season that has just closed, and settles its result unless claims are held.
-    func storeResult(ofSeasonAt index: Int, in leaderboard: Leaderboard, into record: inout RecordBuilder) {
+    private func storeResult(ofSeasonAt index: Int, in leaderboard: Leaderboard, into record: inout RecordBuilder) {
         let slot = leaderboard.seasons[index]
         guard !leaderboard.kind.isPart, leaderboard.definition.windows.contains(where: { $0.name == slot.window })
         else {
@@ -184,6 +196,8 @@ extension Results: ShardComponent {
 
     func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) {
         switch event {
+        case .closing(let leaderboard, let slot, let wasBackfill):
+            noteClosing(of: slot, in: leaderboard, isBackfill: wasBackfill, into: &record)
         case .partialRestore(let restore):
             // Before the erasures, because an erased winner keeps their place only in a closed season.
             for payout in restore.closePaidSeasons(&record) {
@@ -198,7 +212,7 @@ extension Results: ShardComponent {
             }
         // The trash reserves room for `seasonMarks`, and logs them.
         case .deletion: break
-        case .creation, .redefinition, .reranking, .undeletion, .projectErasure, .purge: break
+        case .creation, .redefinition, .reranking, .undeletion, .projectErasure, .purge, .rewrite, .levelClear: break
         }
     }
 

@@ -162,7 +162,8 @@ extension Reviews: ShardComponent {
                 review.decision = nil
                 erasure.changes.append { log(.remove, review, in: leaderboard, &$0) }
             }
-        case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .projectErasure, .purge:
+        case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .projectErasure, .purge,
+            .closing, .rewrite, .levelClear:
             break
         }
     }

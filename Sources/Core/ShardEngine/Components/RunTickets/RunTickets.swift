@@ -165,7 +165,8 @@ extension RunTickets: ShardComponent {
         case .partialRestore(let restore):
             // The backup doesn't know which tickets were used after it.
             revokeAll(in: restore.whole, &record)
-        case .creation, .deletion, .undeletion, .erasure, .selfErasure, .projectErasure, .purge:
+        case .creation, .deletion, .undeletion, .erasure, .selfErasure, .projectErasure, .purge, .closing, .rewrite,
+            .levelClear:
             break
         }
     }

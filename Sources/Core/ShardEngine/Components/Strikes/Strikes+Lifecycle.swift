@@ -9,6 +9,7 @@ extension Strikes: ShardComponent {
 
     func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) {
         switch event {
+        case .closing(let whole, let slot, _): noteRealTime(ofSnapshot: slot, in: whole, into: &record)
         case .redefinition(let leaderboard, let new): noteRemovedSnapshots(of: leaderboard, before: new, into: &record)
         case .partialRestore(let restore):
             for copy in restore.ownCopies { restore.afterErasures.append { restore.repeatStrikes(of: copy, &$0) } }
@@ -17,7 +18,7 @@ extension Strikes: ShardComponent {
             erasure.removeNotes(Note.strikes(of: erasure.user).bytes)
             // A player with an account returns with the same ID, and could send a struck score again.
             if erasure.kind != .keepingBansAndSeats { erasure.removeNotes(Note.struckSubmissions(of: erasure.user)) }
-        case .creation, .reranking, .deletion, .undeletion, .projectErasure, .purge: break
+        case .creation, .reranking, .deletion, .undeletion, .projectErasure, .purge, .rewrite, .levelClear: break
         }
     }
 

@@ -155,7 +155,8 @@ extension Tombstones: ShardComponent {
         switch event {
         case .deletion(let whole): keepTombstone(of: whole, into: &record)
         case .undeletion(let whole, let deleted): try requireNoLaterCommitments(than: whole, deleted)
-        case .creation, .redefinition, .reranking, .partialRestore, .erasure, .selfErasure, .projectErasure, .purge:
+        case .creation, .redefinition, .reranking, .partialRestore, .erasure, .selfErasure, .projectErasure, .purge,
+            .closing, .rewrite, .levelClear:
             break
         }
     }

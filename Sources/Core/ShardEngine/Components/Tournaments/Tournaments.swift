@@ -124,7 +124,9 @@ extension Tournaments: ShardComponent {
                 erasure.removeNotes(key.bytes)
             }
             for slot in leaderboard.seasons { erasure.removeNotes(slot.note.move(of: user).bytes) }
-        case .creation, .deletion, .undeletion, .partialRestore, .projectErasure, .purge: break
+        case .creation, .deletion, .undeletion, .partialRestore, .projectErasure, .purge, .closing, .rewrite,
+            .levelClear:
+            break
         }
     }
 

@@ -210,7 +210,9 @@ extension Trash: ShardComponent {
         switch event {
         // `moveToTrash`, `undelete` and `eraseFromTrash` lead to these events.
         case .deletion, .undeletion, .erasure, .selfErasure: break
-        case .creation, .redefinition, .reranking, .partialRestore, .projectErasure, .purge: break
+        case .creation, .redefinition, .reranking, .partialRestore, .projectErasure, .purge, .closing, .rewrite,
+            .levelClear:
+            break
         }
     }
 

@@ -17,6 +17,8 @@ extension VerifiedRuns {
 
     func handleResults(_ event: LifecycleEvent, into record: inout RecordBuilder) {
         switch event {
+        case .rewrite(let owner, _, _):
+            if shard.mayHaveNotes { shard.inMemory(shard.whole(of: owner.key))?.recheckRuns() }
         case .erasure(let erasure), .selfErasure(let erasure):
             for letter in [Note.unverifiedScores, Note.trustedEntries, Note.supersededScores, Note.rejectedScores] {
                 erasure.removeNotes(Note.key(letter, erasure.user))
@@ -24,7 +26,9 @@ extension VerifiedRuns {
         case .partialRestore(let restore):
             repeatWithdrawals(in: restore, &record)
             repeatRejections(in: restore, &record)
-        case .creation, .redefinition, .reranking, .deletion, .undeletion, .projectErasure, .purge: break
+        case .creation, .redefinition, .reranking, .deletion, .undeletion, .projectErasure, .purge, .closing,
+            .levelClear:
+            break
         }
     }
 

@@ -148,7 +148,8 @@ extension VerifiedRuns: ShardComponent {
         case .erasure(let erasure), .selfErasure(let erasure):
             let (user, whole) = (erasure.user, erasure.leaderboard)
             if whole.hasRunNotes { erasure.changes.append { deleteAll(of: user, in: whole, &$0) } }
-        case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .projectErasure, .purge:
+        case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .projectErasure, .purge,
+            .closing, .rewrite, .levelClear:
             // Acceptance checks a run against the definition of that time.
             break
         }

@@ -23,10 +23,8 @@ package struct LevelClearing {
         guard !level.clears.isEmpty || whole.levelIndex(of: id.dimension).contains(id.value) else {
             throw .objection(.unknownLevel)
         }
-        guard whole.promises.isEmpty else { throw .objection(.busy) }
         try shard.takeDueSnapshots(of: whole, closingOthers: true, into: &record)
-        // It has the old scores, which adopting or undoing it would bring back. None can start during the clear.
-        try shard.drafts.dropDraft(of: key, into: &record)
+        try shard.propose(.levelClear(whole, name), into: &record)
         level.clears = level.clears.suffix(StoredLevel.clearCountMax - 1)
         level.clears.append(.init(arrivedBy: record.time, at: whole.time(at: record.time), request: request))
         try shard.levels.store(level, as: id, in: whole, &record)

@@ -83,7 +83,7 @@ extension Shard {
             let slot = whole.seasons[index]
             guard !slot.isClosed, slot.closesAt <= whole.time(at: record.time) else { continue }
             try record.requireRoomForClosing()
-            if !runs.postpones(slot, of: whole, into: &record) { close(slot, of: whole, into: &record) }
+            if mayClose(slot, of: whole, into: &record) { close(slot, of: whole, into: &record) }
         }
     }
 

@@ -49,7 +49,7 @@ extension Shard {
         for slot in leaderboard.dueSlots(at: now, inWindows: { closingOthers || leaderboard.showsAllTime($0) }) {
             // A part names no winners, so its closing is short. By then the whole has taken the score.
             if !leaderboard.kind.isPart { try record.requireRoomForClosing() }
-            if runs.postpones(slot, of: leaderboard, into: &record) { continue }
+            guard mayClose(slot, of: leaderboard, into: &record) else { continue }
             close(slot, of: leaderboard, &run, into: &record)
         }
     }

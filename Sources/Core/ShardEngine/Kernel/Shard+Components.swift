@@ -69,6 +69,17 @@ extension Shard {
         return tables.sorted { $0.section < $1.section }
     }
 
+    /// Asks all components before a season that is due closes.
+    func mayClose(_ slot: Leaderboard.SeasonSlot, of leaderboard: Leaderboard, into record: inout RecordBuilder) -> Bool
+    {
+        Self.componentTypes.allSatisfy { $0.init(shard: self).mayClose(slot, of: leaderboard, into: &record) }
+    }
+
+    /// Asks all components before a prize is paid.
+    func prizeHolds(on prize: Prize) -> PrizeHolds {
+        Self.componentTypes.reduce([]) { $0.union($1.init(shard: self).holds(on: prize)) }
+    }
+
     /// Puts an event to all components, which may refuse it.
     func propose(_ event: LifecycleEvent, into record: inout RecordBuilder) throws(Refusal) {
         for type in Self.componentTypes { try type.init(shard: self).handle(event, into: &record) }

@@ -14,6 +14,15 @@ protocol ShardComponent: SendableMetatype {
 
     /// Runs on the shard's owner, so every change must be logged.
     func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) throws(Refusal)
+    /// May this season close? Asked of a leaderboard or level whose closing is due.
+    ///
+    /// A component that says no must log a later closing, or name what it lacks in its `TimedWork`. Otherwise it is
+    /// asked again at once.
+    func mayClose(_ slot: Leaderboard.SeasonSlot, of leaderboard: Leaderboard, into record: inout RecordBuilder) -> Bool
+
+    /// May this prize be paid? Empty if the component has no objection.
+    func holds(on prize: Prize) -> PrizeHolds
+
     /// Adds what a leaderboard, one of its parts or a sorted set has about a player.
     func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData)
 }

@@ -27,6 +27,9 @@ extension Adoptions: ShardComponent {
         }
     }
 
+    func mayClose(_: Leaderboard.SeasonSlot, of _: Leaderboard, into _: inout RecordBuilder) -> Bool { true }
+    func holds(on _: Prize) -> PrizeHolds { [] }
+
     func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {
         if leaderboard.isPlainSet { data.isHidden = playerCase(of: user, in: leaderboard.key).hides }
     }

@@ -157,6 +157,9 @@ extension Circles: ShardComponent {
         }
     }
 
+    func mayClose(_: Leaderboard.SeasonSlot, of _: Leaderboard, into _: inout RecordBuilder) -> Bool { true }
+    func holds(on _: Prize) -> PrizeHolds { [] }
+
     /// An export asks for a player's circles once, with `all`.
     func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {}
 }

@@ -361,6 +361,12 @@ extension Drafts: ShardComponent {
         }
     }
 
+    func mayClose(_: Leaderboard.SeasonSlot, of _: Leaderboard, into _: inout RecordBuilder) -> Bool { true }
+
+    func holds(on prize: Prize) -> PrizeHolds {
+        prize.leaderboard.hasLaggingLevels ? .busy : []
+    }
+
     func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {
         data.excludedUntil = leaderboard.excludedUntil(user)
     }

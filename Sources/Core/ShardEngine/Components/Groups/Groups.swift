@@ -227,6 +227,9 @@ extension Groups: ShardComponent {
         }
     }
 
+    func mayClose(_: Leaderboard.SeasonSlot, of _: Leaderboard, into _: inout RecordBuilder) -> Bool { true }
+    func holds(on _: Prize) -> PrizeHolds { [] }
+
     /// A player's group is a dimension's value, which is exported and erased with their entries.
     func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {}
 }

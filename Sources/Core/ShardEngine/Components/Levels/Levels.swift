@@ -149,6 +149,9 @@ extension Levels: ShardComponent {
         }
     }
 
+    func mayClose(_: Leaderboard.SeasonSlot, of _: Leaderboard, into _: inout RecordBuilder) -> Bool { true }
+    func holds(on _: Prize) -> PrizeHolds { [] }
+
     /// Levels hold nothing about players.
     func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {}
 }

@@ -162,6 +162,9 @@ extension RedisValues: ShardComponent {
         }
     }
 
+    func mayClose(_: Leaderboard.SeasonSlot, of _: Leaderboard, into _: inout RecordBuilder) -> Bool { true }
+    func holds(on _: Prize) -> PrizeHolds { [] }
+
     /// Values are opaque, so neither an export nor an erasure can tell whose they are.
     func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {}
 }

@@ -26,7 +26,7 @@ extension Results {
             guard let selected = try? select(key, season, now: now), selected.state == .settled,
                 let id = season.season, let standings = selected.standings,
                 let claim = standings.place(of: user)?.earnedClaim,
-                standings.awaitsVerdict(for: user, visiting: 1024) != true
+                !selected.holds(for: user, visiting: 1024).contains(.held)
             else { return nil }
             return PlayerData.SeasonClaim(season: id, claim)
         }
@@ -46,8 +46,12 @@ extension Results {
         let recent = whole.form.windowNames.flatMap { whole.closedCells(of: $0).suffix(Self.claimableSeasonCountMax) }
         let slots = recent.map { whole.seasonSlots.cells[$0] }.filter { slot in
             if let board = slot.board, board.slot(of: member) == nil { return false }
-            return whole[slot.note.claim(of: user, in: scope)] == nil && !whole.isHeld(slot)
-                && !whole.holdsClaim(of: user, in: slot) && whole.rewards(of: slot).contains { $0.applies(to: scope) }
+            guard whole[slot.note.claim(of: user, in: scope)] == nil,
+                whole.rewards(of: slot).contains(where: { $0.applies(to: scope) }),
+                let index = whole.index(ofSeason: slot.season.id, window: slot.window)
+            else { return false }
+            return !shard.prizeHolds(on: Prize(leaderboard: whole, index: index, scope: scope, winner: user)).contains(
+                .held)
         }
         return slots.sorted { $0.closesAt > $1.closesAt }.map { $0.selector(scope) }
     }

@@ -45,8 +45,7 @@ extension Results {
             throw .objection(standings?.hasWithheldPrize == true ? .claimsHeld : .noReward)
         }
         let leaderboard = try shard.defined(key, at: record.time)
-        if leaderboard.holdsClaim(of: user, in: slot) { throw .objection(.claimsHeld) }
-        try requireVerdicts(aheadOf: user, in: standings, &record)
+        try requireNoHold(for: user, in: selected, &record)
         (claim.claimedAt, claim.requestKey) = (selected.now, requestKey)
         shard.carryOut(
             ClaimOperation(leaderboard: leaderboard.number, season: slot.season.id, user: user, claim: claim),
@@ -71,8 +70,7 @@ extension Results {
             var claim = place.earnedClaim
         else { throw .objection(.noReward) }
         guard place.isUpgradable else { throw .objection(.alreadyClaimed) }
-        if leaderboard.holdsClaim(of: user, in: slot) { throw .objection(.claimsHeld) }
-        try requireVerdicts(aheadOf: user, in: standings, &record)
+        try requireNoHold(for: user, in: selected, &record)
         (claim.claimedAt, claim.requestKey) = (selected.now, requestKey)
         let upgrade = ClaimUpgrade(claim, replacing: replaced)
         shard.carryOut(
@@ -82,11 +80,12 @@ extension Results {
     }
 
     /// Puts the claim off if there are more places to check than fit a step.
-    private func requireVerdicts(aheadOf user: [UInt8], in standings: Standings, _ record: inout RecordBuilder)
+    private func requireNoHold(for winner: [UInt8], in selected: SelectedSeason, _ record: inout RecordBuilder)
         throws(Refusal)
     {
-        guard let mustWait = standings.awaitsVerdict(for: user, visiting: 16_384) else { throw record.putOff() }
-        if mustWait { throw .objection(.claimsHeld) }
+        let holds = selected.holds(for: winner, visiting: 16_384)
+        if holds == .undecided { throw record.putOff() }
+        if !holds.isEmpty { throw .objection(.claimsHeld) }
     }
 }
 
@@ -114,7 +113,7 @@ extension Leaderboard {
 
 extension SelectedSeason {
     fileprivate func settledSlot() throws(Refusal) -> Leaderboard.SeasonSlot {
-        if leaderboard.hasLaggingLevels { throw .objection(.busy) }
+        if holds().contains(.busy) { throw .objection(.busy) }
         switch state {
         case .open: throw .objection(.seasonNotFinal)
         case .held: throw .objection(.claimsHeld)

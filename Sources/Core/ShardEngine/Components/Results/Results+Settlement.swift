@@ -12,7 +12,7 @@ extension Results {
         let selected = try select(key, selector.selecting(.leaderboard), now: record.time)
         if selected.state == .open { throw .objection(.seasonNotFinal) }
         guard let index = selected.index else { throw .unknownSeason }
-        guard selected.state == .held else { return false }
+        guard selected.leaderboard.isHeld(selected.leaderboard.seasons[index]) else { return false }
         settleResult(ofSeasonAt: index, by: .moderator, in: selected.leaderboard, into: &record)
         if selected.state == .held { throw .objection(.claimsHeld) }
         return true

@@ -90,7 +90,7 @@ package struct Results {
         let view = try shard.view(of: leaderboard, selector, now: now)
         let season = view.season
         return SelectedSeason(
-            leaderboard: leaderboard, scope: scope, board: view.board, window: window, season: season,
+            shard: shard, leaderboard: leaderboard, scope: scope, board: view.board, window: window, season: season,
             index: season.flatMap { leaderboard.index(ofSeason: $0.id, window: window) }, now: leaderboard.time(at: now)
         )
     }
@@ -98,6 +98,7 @@ package struct Results {
 
 /// The season that a request for rewards or a result names.
 struct SelectedSeason {
+    let shard: Shard
     let leaderboard: Leaderboard
     let scope: RewardScope
     let board: Board?
@@ -115,11 +116,22 @@ struct SelectedSeason {
         return board.map { Standings($0, as: scope, ofSeasonAt: index, in: leaderboard) }
     }
 
+    /// What holds the ranking's prizes, or those of one winner.
+    func holds(for winner: [UInt8]? = nil, visiting placeCountMax: Int = 0) -> PrizeHolds {
+        guard let index else { return [] }
+        let entries = scope == .leaderboard ? leaderboard.seasons[index].board : board
+        return shard.prizeHolds(
+            on: Prize(
+                leaderboard: leaderboard, index: index, scope: scope, board: entries, winner: winner,
+                placeCountMax: placeCountMax))
+    }
+
     var state: SeasonResult.State {
         if let slot {
-            if scope != .leaderboard, leaderboard[slot.note.result]?.levels?.stage == .sealing { return .open }
             // A backfill was final before it had scores.
-            return leaderboard.isHeld(slot) ? .held : slot.isClosed || leaderboard.isBackfill(slot) ? .settled : .open
+            guard slot.isClosed || leaderboard.isBackfill(slot) else { return .open }
+            let holds = holds()
+            return holds.contains(.notFinal) ? .open : holds.contains(.held) ? .held : .settled
         }
         guard let season, let rules = leaderboard.definition.windows.first(where: { $0.name == window }) else {
             return .open
@@ -214,6 +226,15 @@ extension Results: ShardComponent {
         case .deletion: break
         case .creation, .redefinition, .reranking, .undeletion, .projectErasure, .purge, .rewrite, .levelClear: break
         }
+    }
+
+    func mayClose(_: Leaderboard.SeasonSlot, of _: Leaderboard, into _: inout RecordBuilder) -> Bool { true }
+
+    func holds(on prize: Prize) -> PrizeHolds {
+        let (leaderboard, slot) = (prize.leaderboard, prize.slot)
+        if prize.scope != .leaderboard, leaderboard[slot.note.result]?.levels?.stage == .sealing { return .notFinal }
+        if leaderboard.isHeld(slot) { return .held }
+        return prize.winner.map { leaderboard.holdsClaim(of: $0, in: slot) } == true ? .held : []
     }
 
     func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {

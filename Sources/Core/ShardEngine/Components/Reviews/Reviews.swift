@@ -168,6 +168,9 @@ extension Reviews: ShardComponent {
         }
     }
 
+    func mayClose(_: Leaderboard.SeasonSlot, of _: Leaderboard, into _: inout RecordBuilder) -> Bool { true }
+    func holds(on _: Prize) -> PrizeHolds { [] }
+
     /// An export takes the other reviews from the review queue.
     func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {
         if leaderboard.kind.isInTrash { data.reviews = leaderboard.members.notes.reviews(of: user) }

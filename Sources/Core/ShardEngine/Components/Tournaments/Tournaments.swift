@@ -130,6 +130,9 @@ extension Tournaments: ShardComponent {
         }
     }
 
+    func mayClose(_: Leaderboard.SeasonSlot, of _: Leaderboard, into _: inout RecordBuilder) -> Bool { true }
+    func holds(on _: Prize) -> PrizeHolds { [] }
+
     func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {
         if let seat = leaderboard[Note.seat(of: user)] {
             var copy = PlayerData.Seat(season: seat.season, joinedAt: seat.joinedAt)

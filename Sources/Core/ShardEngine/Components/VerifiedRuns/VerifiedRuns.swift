@@ -155,6 +155,18 @@ extension VerifiedRuns: ShardComponent {
         }
     }
 
+    func mayClose(_ slot: Leaderboard.SeasonSlot, of leaderboard: Leaderboard, into record: inout RecordBuilder) -> Bool
+    {
+        !postpones(slot, of: leaderboard, into: &record)
+    }
+
+    func holds(on prize: Prize) -> PrizeHolds {
+        guard let winner = prize.winner, let board = prize.board else { return [] }
+        let places = Standings(board, as: prize.scope, ofSeasonAt: prize.index, in: prize.leaderboard)
+        guard let mustWait = places.awaitsVerdict(for: winner, visiting: prize.placeCountMax) else { return .undecided }
+        return mustWait ? .held : []
+    }
+
     func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {
         data.runs += leaderboard.numberedRuns(in: Run.State.allCases, of: user).compactMap {
             leaderboard.shownRun($0.id)

@@ -21,9 +21,9 @@ struct SeasonClosing: TimedWork {
             guard leaderboard.closing(of: slot) <= leaderboard.time(at: record.time) else { continue }
             guard record.hasRoomForDueWork else { break }
             let logged = record.operationCount
-            let isPostponed = shard.runs.postpones(slot, of: leaderboard, into: &record)
-            if !isPostponed { shard.close(slot, of: leaderboard, &run, into: &record) }
-            if !isPostponed || record.operationCount > logged { count += 1 }
+            let closes = shard.mayClose(slot, of: leaderboard, into: &record)
+            if closes { shard.close(slot, of: leaderboard, &run, into: &record) }
+            if closes || record.operationCount > logged { count += 1 }
         }
         return count
     }

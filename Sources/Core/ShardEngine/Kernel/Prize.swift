@@ -1,0 +1,32 @@
+import Leaderboards
+import ShardModel
+
+/// What one ranking of a season pays: to one winner, or to anybody.
+struct Prize {
+    let leaderboard: Leaderboard
+    /// Of its season, among the leaderboard's.
+    let index: Int
+    let scope: RewardScope
+    /// The ranking's entries. Nil if it has none, or they aren't loaded.
+    var board: Board?
+    /// Nil for what holds all prizes of the ranking.
+    var winner: [UInt8]?
+    /// How many places a component may visit to answer.
+    var placeCountMax = 0
+
+    var slot: Leaderboard.SeasonSlot { leaderboard.seasons[index] }
+}
+
+/// Why a prize can't be paid yet.
+struct PrizeHolds: OptionSet {
+    let rawValue: UInt8
+
+    /// Its ranking is being changed, which takes a moment.
+    static let busy = PrizeHolds(rawValue: 1)
+    /// Its ranking has yet to be sealed.
+    static let notFinal = PrizeHolds(rawValue: 2)
+    /// It waits for a decision, such as a moderator's or a verifier's.
+    static let held = PrizeHolds(rawValue: 4)
+    /// The component couldn't tell within `placeCountMax`, and continues when it is asked again.
+    static let undecided = PrizeHolds(rawValue: 8)
+}

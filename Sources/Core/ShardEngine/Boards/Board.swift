@@ -47,7 +47,7 @@ final class Board {
     var hasNamelessTies = false
     /// Nil unless `SeasonsByMember` lists its entries.
     var listing: SeasonsByMember.Listing?
-    var keptCache: Standings.KeptCache?
+    var keptCache: SeasonPlaces.KeptCache?
     /// Copies of this board for due snapshots, by window. Only a cache.
     var copies: [String: BoardCopy] = [:]
     /// Nil unless standings are derived from it.

@@ -108,7 +108,7 @@ final class RunCheck {
 
     /// Everything that decides which of a result's places lack a verdict.
     struct Version: Equatable {
-        let places: Standings.KeptCache.Version
+        let places: SeasonPlaces.KeptCache.Version
         let definition: UInt32
     }
 

@@ -4,7 +4,7 @@ import ShardModel
 /// Findings that closings in a row share, so that only the first one looks at all seasons.
 ///
 /// Valid for one leaderboard and one record, while nothing but closings changes them.
-struct ClosingRun {
+struct ClosingSeries {
     /// The windows whose surplus seasons have all been dropped, or have to stay.
     fileprivate var trimmedWindows: Set<String> = []
     /// The sealed seasons that are only on disk. Nil until one of them is dropped.
@@ -25,13 +25,13 @@ extension Shard {
     /// Removes the sealed seasons of a window that are too many, the oldest first, and returns their names. One that a
     /// result needs stays. Those that the record has no room for go with the next closing.
     func dropSeasons(
-        after closed: Leaderboard.SeasonSlot, of leaderboard: Leaderboard, _ run: inout ClosingRun,
+        after closed: Leaderboard.SeasonSlot, of leaderboard: Leaderboard, _ series: inout ClosingSeries,
         into record: inout RecordBuilder
     ) -> [SeasonName] {
         guard let kept = leaderboard.seasonsKept(of: closed.window) else { return [] }
         let isSnapshot = leaderboard.showsAllTime(closed.window)
-        if isSnapshot { run.onDisk = nil }
-        let isFirst = run.trimmedWindows.insert(closed.window).inserted
+        if isSnapshot { series.onDisk = nil }
+        let isFirst = series.trimmedWindows.insert(closed.window).inserted
         var dropped: [SeasonName] = []
         // A part has no results of its own.
         var holder = leaderboard
@@ -49,7 +49,7 @@ extension Shard {
             startCleanupIfLarge(of: leaderboard, into: &record)
             var operation = DropSeasonOperation(
                 leaderboard: leaderboard.number, window: slot.window, season: slot.season.id)
-            if !isSnapshot { operation.metadataBytes = run.takeMetadataBytes(of: slot, in: leaderboard) }
+            if !isSnapshot { operation.metadataBytes = series.takeMetadataBytes(of: slot, in: leaderboard) }
             let cause = EventCause(
                 .dropping, in: leaderboard, number: slot.closesAt.milliseconds, name: slot.name.encoded)
             let outer = setCause(cause, &record)

@@ -6,13 +6,13 @@ import ShardModel
 extension Shard {
     /// Seals an open season.
     func close(_ slot: Leaderboard.SeasonSlot, of leaderboard: Leaderboard, into record: inout RecordBuilder) {
-        var run = ClosingRun()
-        close(slot, of: leaderboard, &run, into: &record)
+        var series = ClosingSeries()
+        close(slot, of: leaderboard, &series, into: &record)
     }
 
     /// Seals one of several seasons in a row.
     func close(
-        _ slot: Leaderboard.SeasonSlot, of leaderboard: Leaderboard, _ run: inout ClosingRun,
+        _ slot: Leaderboard.SeasonSlot, of leaderboard: Leaderboard, _ series: inout ClosingSeries,
         into record: inout RecordBuilder
     ) {
         var dropped: [SeasonName] = []
@@ -31,7 +31,7 @@ extension Shard {
         }
         apply(log(operation, into: &record))
         broadcast(.closing(leaderboard, slot, wasBackfill: isBackfill), into: &record)
-        dropped = dropSeasons(after: slot, of: leaderboard, &run, into: &record)
+        dropped = dropSeasons(after: slot, of: leaderboard, &series, into: &record)
     }
 
     /// Takes the snapshots that are due, before a change of the all-time ranking.
@@ -45,12 +45,12 @@ extension Shard {
         guard leaderboard.form.hasSnapshots || closingOthers, let next = leaderboard.nextClosing, next <= now else {
             return
         }
-        var run = ClosingRun()
+        var series = ClosingSeries()
         for slot in leaderboard.dueSlots(at: now, inWindows: { closingOthers || leaderboard.showsAllTime($0) }) {
             // A part names no winners, so its closing is short. By then the whole has taken the score.
             if !leaderboard.kind.isPart { try record.requireRoomForClosing() }
             guard mayClose(slot, of: leaderboard, into: &record) else { continue }
-            close(slot, of: leaderboard, &run, into: &record)
+            close(slot, of: leaderboard, &series, into: &record)
         }
     }
 
@@ -59,21 +59,21 @@ extension Shard {
         guard leaderboard.form.hasSnapshots, !leaderboard.kind.isInTrash else { return }
         let now = leaderboard.time(at: record.time)
         guard let next = leaderboard.nextClosing, next <= now else { return }
-        var run = ClosingRun()
+        var series = ClosingSeries()
         for slot in leaderboard.dueSlots(at: now, inWindows: leaderboard.showsAllTime) {
             guard record.hasRoom(for: record.room.closingByteCountMax + record.room.commandByteCountMax) else { return }
-            close(slot, of: leaderboard, &run, into: &record)
+            close(slot, of: leaderboard, &series, into: &record)
         }
     }
 
     /// A lower `snapshots` usually applies at the next closing, but a project that exceeds its plan has none.
     private func dropSurplusSnapshots(of leaderboard: Leaderboard, _ record: inout RecordBuilder) {
-        var run = ClosingRun()
+        var series = ClosingSeries()
         for window in leaderboard.form.definition.windows {
             guard let kept = window.snapshotsKept else { continue }
             let closed = leaderboard.closedCells(of: window.name)
             guard closed.count > kept, let latest = closed.last else { continue }
-            _ = dropSeasons(after: leaderboard.seasonSlots.cells[latest], of: leaderboard, &run, into: &record)
+            _ = dropSeasons(after: leaderboard.seasonSlots.cells[latest], of: leaderboard, &series, into: &record)
         }
     }
 

@@ -49,7 +49,7 @@ struct FixedWriter {
 
     /// Replaces written bytes by two runs.
     mutating func replace(_ range: Range<Int>, with first: Bytes, _ second: Bytes) {
-        let end = range.lowerBound + Runs.byteCount(of: first) + Runs.byteCount(of: second)
+        let end = range.lowerBound + ByteStrings.byteCount(of: first) + ByteStrings.byteCount(of: second)
         let restCount = count - range.upperBound
         precondition(restCount >= 0 && end + restCount <= capacity)
         (start + end).copyMemory(from: start + range.upperBound, byteCount: restCount)

@@ -34,27 +34,27 @@ struct NotePage {
     /// Whether its first key comes after this one.
     @inline(never)
     func begins(after key: Bytes) -> Bool {
-        var runs = Runs(memory)
+        var runs = ByteStrings(memory)
         return runs.next().map { key.precedes($0) } ?? false
     }
 
     /// Whether its first key has a prefix.
     func begins(with prefix: [UInt8]) -> Bool {
-        var runs = Runs(memory)
+        var runs = ByteStrings(memory)
         return runs.next()?.starts(with: prefix) ?? false
     }
 
     /// Calls `body` with each note and its place in `bytes`, until it returns false. Returns whether it never did.
     @inline(__always) @discardableResult
     func forEach(from start: Int = 0, _ body: (_ key: Bytes, _ value: Bytes, _ place: Range<Int>) -> Bool) -> Bool {
-        bytes.withUnsafeBytes { Runs($0, from: start).forEachPair(body) }
+        bytes.withUnsafeBytes { ByteStrings($0, from: start).forEachPair(body) }
     }
 
     /// The place of a key's note, or the empty one where it would go. The value is valid until the page changes.
     @inline(__always)
     func find(_ key: Bytes, lead: UInt64) -> (place: Range<Int>, value: Bytes?) {
         var start = Int(marks[min(section(of: lead), marks.count - 1)])
-        var runs = Runs(memory, from: start)
+        var runs = ByteStrings(memory, from: start)
         while let other = runs.next(), let value = runs.next() {
             let otherLead = Self.lead(of: other)
             if otherLead > lead { break }
@@ -82,7 +82,7 @@ struct NotePage {
 
     private static func hash(of notes: Bytes) -> ContentHash {
         var sum = ContentHash(low: 0, high: 0)
-        Runs(notes).forEachPair { _, _, place in
+        ByteStrings(notes).forEachPair { _, _, place in
             let check = intrinsic_crc32c(0, notes.baseAddress! + place.lowerBound, place.count)
             sum += ContentHasher(seed: UInt64(check) | UInt64(place.count) << 32).finalize()
             return true
@@ -92,7 +92,7 @@ struct NotePage {
 
     /// Writes or removes the note at the place that `find` returned, and updates `content`. Returns the growth.
     mutating func set(_ key: Bytes, to value: Bytes?, at place: Range<Int>, content: inout ContentHash) -> Int {
-        let count = value.map { Runs.byteCount(of: key) + Runs.byteCount(of: $0) } ?? 0
+        let count = value.map { ByteStrings.byteCount(of: key) + ByteStrings.byteCount(of: $0) } ?? 0
         let (new, growth) = (place.lowerBound..<place.lowerBound + count, count - place.count)
         content -= hash(of: place)
         if growth != 0 { resize(min(new.upperBound, place.upperBound)..<place.upperBound, to: max(growth, 0)) }
@@ -168,7 +168,7 @@ struct NotePage {
     }
 
     private mutating func findMarks() {
-        let runs = Runs(memory)
+        let runs = ByteStrings(memory)
         var last = lead
         runs.forEachPair { key, _, place in
             last = Self.lead(of: key)

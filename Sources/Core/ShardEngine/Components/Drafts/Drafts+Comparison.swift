@@ -169,9 +169,9 @@ extension Leaderboard {
         in name: SeasonName, _ scope: RewardScope, of real: Board?, replacedBy draft: Board, from offset: Int
     ) -> [DraftComparison.RewardChange] {
         guard let index = index(ofSeason: name.id, window: name.window), seasons[index].isClosed,
-            let old = real.map({ Standings($0, as: scope, ofSeasonAt: index, in: self) }), !old.rewards.isEmpty
+            let old = real.map({ SeasonPlaces($0, as: scope, ofSeasonAt: index, in: self) }), !old.rewards.isEmpty
         else { return [] }
-        let new = Standings(draft, as: scope, ofSeasonAt: index, in: self)
+        let new = SeasonPlaces(draft, as: scope, ofSeasonAt: index, in: self)
         let sides = [old, new].map { $0.users(at: offset..<offset + DraftComparison.rowCountMax) }
         var (changes, seen) = ([DraftComparison.RewardChange](), Set<[UInt8]>())
         for row in 0..<DraftComparison.rowCountMax {

@@ -50,7 +50,7 @@ package struct Companions: Hashable, ByteCoded {
 
     package func forEach(_ body: (_ user: UnsafeRawBufferPointer, _ profile: StoredProfile) -> Void) {
         bytes.withUnsafeBytes {
-            var runs = Runs($0)
+            var runs = ByteStrings($0)
             while let user = runs.next(), let name = runs.next(), let details = runs.next() {
                 body(user, StoredProfile(name: name, details: details))
             }
@@ -69,7 +69,7 @@ package struct Companions: Hashable, ByteCoded {
     /// `MemberTable.noSlot` for those who aren't members.
     func memberSlots(in members: Members) -> [UInt32] {
         bytes.withUnsafeBytes { bytes in
-            var (runs, names) = (Runs(bytes), [Range<Int>]())
+            var (runs, names) = (ByteStrings(bytes), [Range<Int>]())
             names.reserveCapacity(count)
             while let user = runs.next(), runs.next() != nil, runs.next() != nil {
                 let start = user.isEmpty ? 0 : user.baseAddress! - bytes.baseAddress!
@@ -101,7 +101,7 @@ struct StoredPlayer {
     let profileKey: Notes.Bytes
 
     init(_ bytes: Notes.Bytes) {
-        var runs = Runs(bytes)
+        var runs = ByteStrings(bytes)
         user = runs.next() ?? Notes.Bytes(start: nil, count: 0)
         profileKey = runs.next() ?? user
     }

@@ -173,7 +173,7 @@ extension Notes {
 extension ValueHead {
     /// The place of a packed field, and how many are before it.
     fileprivate func find(_ name: [UInt8]) -> (place: Range<Int>?, count: Int) {
-        let found = packed.withUnsafeBytes { name.withUnsafeBytes(Runs($0).find) }
+        let found = packed.withUnsafeBytes { name.withUnsafeBytes(ByteStrings($0).find) }
         return (found.place.isEmpty ? nil : found.place, found.index)
     }
 
@@ -185,7 +185,7 @@ extension ValueHead {
 
     func forEachPacked(_ body: (_ name: Notes.Bytes, _ value: Notes.Bytes) -> Void) {
         packed.withUnsafeBytes { packed in
-            var runs = Runs(packed)
+            var runs = ByteStrings(packed)
             while let name = runs.next(), let value = runs.next() { body(name, value) }
         }
     }

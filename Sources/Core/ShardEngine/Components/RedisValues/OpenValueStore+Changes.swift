@@ -66,7 +66,7 @@ extension OpenValueStore {
             var added = 0
             for index in 0..<count {
                 let (name, value) = field(index)
-                let found = Runs(note.bytes, from: start).find(name)
+                let found = ByteStrings(note.bytes, from: start).find(name)
                 if found.value == nil { added += 1 }
                 note.replace(found.place, with: name, value)
                 guard found.index < ValueHead.packedCountMax, note.count - start <= ValueHead.packedByteCountMax else {

@@ -26,8 +26,8 @@ package struct OpenValueStore {
         package var string: Bytes? { value?.packed }
 
         /// Names and values in turn. Nil for a large value.
-        package var packedFields: Runs? {
-            value?.large == nil ? Runs(value?.packed ?? Bytes(start: nil, count: 0)) : nil
+        package var packedFields: ByteStrings? {
+            value?.large == nil ? ByteStrings(value?.packed ?? Bytes(start: nil, count: 0)) : nil
         }
 
         package var fieldCount: Int {
@@ -66,7 +66,7 @@ package struct OpenValueStore {
     /// The value of a field. Precondition: the slot has no string.
     package func field(_ name: Bytes, in slot: Slot) -> Bytes? {
         guard let value = slot.value else { return nil }
-        guard let large = value.large else { return Runs(value.packed).find(name).value }
+        guard let large = value.large else { return ByteStrings(value.packed).find(name).value }
         return FixedWriter.with(capacity: name.count + 16) { key in
             ValueNote.write(field: name, of: large.number, to: &key)
             return members.notes.value(of: key.bytes)

@@ -25,7 +25,7 @@ package struct StoredValue {
     /// The value of a field. O(log n).
     package subscript(name: [UInt8]) -> [UInt8]? {
         if let large = head.large { return store.members.notes[ValueNote.field(name, of: large.number)] }
-        return head.packed.withUnsafeBytes { name.withUnsafeBytes(Runs($0).find).value.map { Array($0) } }
+        return head.packed.withUnsafeBytes { name.withUnsafeBytes(ByteStrings($0).find).value.map { Array($0) } }
     }
 
     package var fields: [ValueField] {

@@ -75,17 +75,18 @@ extension Results {
     }
 
     /// Nil if the ranking has no entries in the season. Precondition: its pieces are loaded.
-    func standings(of scope: RewardScope, inSeasonAt index: Int, of whole: Leaderboard, at now: Timestamp) -> Standings?
+    func standings(of scope: RewardScope, inSeasonAt index: Int, of whole: Leaderboard, at now: Timestamp)
+        -> SeasonPlaces?
     {
         let slot = whole.seasons[index]
         let board =
             scope == .leaderboard ? slot.board : try? shard.view(of: whole, slot.selector(scope), now: now).board
-        return board.map { Standings($0, as: scope, ofSeasonAt: index, in: whole) }
+        return board.map { SeasonPlaces($0, as: scope, ofSeasonAt: index, in: whole) }
     }
 
     /// Names the winners of a level or of the standings, once they all have verdicts.
     func announce(
-        _ standings: Standings, _ settlement: Settlement, of slot: Leaderboard.SeasonSlot, in whole: Leaderboard,
+        _ standings: SeasonPlaces, _ settlement: Settlement, of slot: Leaderboard.SeasonSlot, in whole: Leaderboard,
         _ record: inout RecordBuilder
     ) {
         let settled = standings.settled(settlement)

@@ -1,7 +1,7 @@
 package import Leaderboards
 package import ShardModel
 
-// Rewards follow from a season's `Standings`, and claims are stored.
+// Rewards follow from a season's `SeasonPlaces`, and claims are stored.
 // Precondition: the pieces returned by `missing(for:_:now:)` are loaded.
 extension Results {
     /// The winners among some places of a season, or the one user.

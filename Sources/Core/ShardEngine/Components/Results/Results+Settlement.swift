@@ -75,7 +75,7 @@ extension Results {
         ofSeasonAt index: Int, by cause: Settlement.Cause, in leaderboard: Leaderboard, into record: inout RecordBuilder
     ) {
         let slot = leaderboard.seasons[index]
-        guard let standings = Standings(ofSeasonAt: index, in: leaderboard) else {
+        guard let standings = SeasonPlaces(ofSeasonAt: index, in: leaderboard) else {
             preconditionFailure("the season must be loaded first")
         }
         let settled = standings.settled(Settlement(at: leaderboard.time(at: record.time), cause: cause))

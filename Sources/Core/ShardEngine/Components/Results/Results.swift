@@ -110,10 +110,10 @@ struct SelectedSeason {
     let now: Timestamp
 
     var slot: Leaderboard.SeasonSlot? { index.map { leaderboard.seasons[$0] } }
-    var standings: Standings? {
+    var standings: SeasonPlaces? {
         guard let index else { return nil }
-        if scope == .leaderboard { return Standings(ofSeasonAt: index, in: leaderboard) }
-        return board.map { Standings($0, as: scope, ofSeasonAt: index, in: leaderboard) }
+        if scope == .leaderboard { return SeasonPlaces(ofSeasonAt: index, in: leaderboard) }
+        return board.map { SeasonPlaces($0, as: scope, ofSeasonAt: index, in: leaderboard) }
     }
 
     /// What holds the ranking's prizes, or those of one winner.

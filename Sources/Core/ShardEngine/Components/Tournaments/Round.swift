@@ -137,7 +137,7 @@ struct Round {
     /// Nobody moves after a season that had no scores or isn't kept.
     private func league(of user: [UInt8], after seat: Seat) -> Int {
         guard let index = leaderboard.index(ofSeason: seat.season, window: rules.window) else { return seat.league }
-        return Standings(ofSeasonAt: index, in: leaderboard)?.league(of: user, after: seat.league) ?? seat.league
+        return SeasonPlaces(ofSeasonAt: index, in: leaderboard)?.league(of: user, after: seat.league) ?? seat.league
     }
 
     private func missedSeasons(after seat: Seat, countMax: Int) -> Int {

@@ -3,7 +3,7 @@ import RankTrees
 import ShardModel
 
 // Due work that queues unverified entries which have moved up, and keeps seasons open for their runs.
-// No prize depends on its timing, because `Standings` checks each winner.
+// No prize depends on its timing, because `SeasonPlaces` checks each winner.
 extension VerifiedRuns {
     /// What one step visits.
     private static let searchedEntryCountMax = 2048

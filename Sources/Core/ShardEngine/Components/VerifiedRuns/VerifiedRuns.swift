@@ -162,7 +162,7 @@ extension VerifiedRuns: ShardComponent {
 
     func holds(on prize: Prize) -> PrizeHolds {
         guard let winner = prize.winner, let board = prize.board else { return [] }
-        let places = Standings(board, as: prize.scope, ofSeasonAt: prize.index, in: prize.leaderboard)
+        let places = SeasonPlaces(board, as: prize.scope, ofSeasonAt: prize.index, in: prize.leaderboard)
         guard let mustWait = places.awaitsVerdict(for: winner, visiting: prize.placeCountMax) else { return .undecided }
         return mustWait ? .held : []
     }

@@ -16,13 +16,13 @@ struct SeasonClosing: TimedWork {
     }
 
     func step(in leaderboard: Leaderboard, into record: inout RecordBuilder) -> Int {
-        var (run, count) = (ClosingRun(), 0)
+        var (series, count) = (ClosingSeries(), 0)
         for slot in leaderboard.seasons where !slot.isClosed {
             guard leaderboard.closing(of: slot) <= leaderboard.time(at: record.time) else { continue }
             guard record.hasRoomForDueWork else { break }
             let logged = record.operationCount
             let closes = shard.mayClose(slot, of: leaderboard, into: &record)
-            if closes { shard.close(slot, of: leaderboard, &run, into: &record) }
+            if closes { shard.close(slot, of: leaderboard, &series, into: &record) }
             if closes || record.operationCount > logged { count += 1 }
         }
         return count

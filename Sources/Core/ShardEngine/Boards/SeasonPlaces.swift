@@ -5,7 +5,7 @@ import ShardModel
 /// Computes the places of a season's result, with their rewards and promotions. Valid for one step of the shard.
 ///
 /// A player's rivals are their cohort if there is one, or everybody. Visible entries and kept places count.
-final class Standings {
+final class SeasonPlaces {
     struct Position {
         let rank: Int
         /// How many rivals have a better rank.

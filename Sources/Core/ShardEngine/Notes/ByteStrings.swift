@@ -1,5 +1,5 @@
 /// Consecutive runs as `ByteWriter.writeRun` writes them. Ends at one that is cut off. Valid only while the bytes are.
-@usableFromInline package struct Runs {
+@usableFromInline package struct ByteStrings {
     @usableFromInline let bytes: UnsafeRawBufferPointer
     /// Where the next run starts.
     @usableFromInline var offset: Int

@@ -4,8 +4,8 @@ import ShardModel
 /// What one ranking of a season pays: to one winner, or to anybody.
 struct Prize {
     let leaderboard: Leaderboard
-    /// Of its season, among the leaderboard's.
-    let index: Int
+    /// Of its season, among the leaderboard's. Nil if the season has no scores.
+    let index: Int?
     let scope: RewardScope
     /// The ranking's entries. Nil if it has none, or they aren't loaded.
     var board: Board?
@@ -14,7 +14,7 @@ struct Prize {
     /// How many places a component may visit to answer.
     var placeCountMax = 0
 
-    var slot: Leaderboard.SeasonSlot { leaderboard.seasons[index] }
+    var slot: Leaderboard.SeasonSlot? { index.map { leaderboard.seasons[$0] } }
 }
 
 /// Why a prize can't be paid yet.

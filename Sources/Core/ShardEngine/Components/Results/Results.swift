@@ -118,8 +118,7 @@ struct SelectedSeason {
 
     /// What holds the ranking's prizes, or those of one winner.
     func holds(for winner: [UInt8]? = nil, visiting placeCountMax: Int = 0) -> PrizeHolds {
-        guard let index else { return [] }
-        let entries = scope == .leaderboard ? leaderboard.seasons[index].board : board
+        let entries = scope == .leaderboard ? slot?.board : board
         return shard.prizeHolds(
             on: Prize(
                 leaderboard: leaderboard, index: index, scope: scope, board: entries, winner: winner,
@@ -231,7 +230,8 @@ extension Results: ShardComponent {
     func mayClose(_: Leaderboard.SeasonSlot, of _: Leaderboard, into _: inout RecordBuilder) -> Bool { true }
 
     func holds(on prize: Prize) -> PrizeHolds {
-        let (leaderboard, slot) = (prize.leaderboard, prize.slot)
+        guard let slot = prize.slot else { return [] }
+        let leaderboard = prize.leaderboard
         if prize.scope != .leaderboard, leaderboard[slot.note.result]?.levels?.stage == .sealing { return .notFinal }
         if leaderboard.isHeld(slot) { return .held }
         return prize.winner.map { leaderboard.holdsClaim(of: $0, in: slot) } == true ? .held : []

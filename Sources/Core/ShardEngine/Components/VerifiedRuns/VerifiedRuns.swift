@@ -161,8 +161,8 @@ extension VerifiedRuns: ShardComponent {
     }
 
     func holds(on prize: Prize) -> PrizeHolds {
-        guard let winner = prize.winner, let board = prize.board else { return [] }
-        let places = SeasonPlaces(board, as: prize.scope, ofSeasonAt: prize.index, in: prize.leaderboard)
+        guard let winner = prize.winner, let board = prize.board, let index = prize.index else { return [] }
+        let places = SeasonPlaces(board, as: prize.scope, ofSeasonAt: index, in: prize.leaderboard)
         guard let mustWait = places.awaitsVerdict(for: winner, visiting: prize.placeCountMax) else { return .undecided }
         return mustWait ? .held : []
     }

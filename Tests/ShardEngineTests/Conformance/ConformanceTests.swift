@@ -15,6 +15,8 @@ struct ConformanceTests {
         switch operations {
         // A restore relies on the archive of the serving shard. Nodes never restore into a purged project.
         case [.purge, .restore]: (sample as? IdempotencyKeySample)?.isArchived == true
+        // Only a seat in the running season has attempts to renew.
+        case [.closing, .selfErasure]: sample is TournamentSample
         default: false
         }
     }

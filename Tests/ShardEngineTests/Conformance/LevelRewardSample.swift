@@ -6,7 +6,7 @@ import ShardModel
 /// Claims on a level, and the places that they were made for.
 struct LevelRewardSample: StateSample {
     private var ended: BoardSelector {
-        BoardSelector(window: "day", season: BoardSelector.previousSeason, dimension: "car", value: "red")
+        BoardSelector(window: "day", season: "2026-10-24", dimension: "car", value: "red")
     }
 
     var contract: Contract { ResultSample().contract }

@@ -49,7 +49,7 @@ extension Shard {
     static let componentTypes: [any ShardComponent.Type] = [
         RedisValues.self, CrossShardTransactions.self, IdempotencyKeys.self, Uploads.self, Adoptions.self, Bans.self,
         Levels.self,
-        Tournaments.self, Groups.self, Strikes.self, OverallStandings.self, Results.self, Reviews.self,
+        Tournaments.self, Strikes.self, OverallStandings.self, Results.self, Groups.self, Reviews.self,
         Attachments.self,
         AtomicSubmissions.self, Drafts.self, Exports.self, Profiles.self, PlayerAccounts.self, Tombstones.self,
         ErasureLog.self,

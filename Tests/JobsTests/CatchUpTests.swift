@@ -81,6 +81,18 @@ struct CatchUpTests {
         #expect(try await job.rounds.next(hurrying: true) == [PendingWork(failure: "full")])
     }
 
+    @Test("Waiting for meters first lets every node learn of new projects")
+    func meters() async throws {
+        let (jobs, access) = (makeJobs(), Script([PendingWork(failure: "it is late")], [], []))
+        jobs.add("reading the control database", to: .access) { _ in access.next() }
+        jobs.add("metering", to: .reading) { _ in
+            #expect(access.count == 1)
+            return []
+        }
+        try await CatchUp(jobs, name: "a").run([.meters], within: Self.patience)
+        #expect(access.count == 1)
+    }
+
     @Test("A project's wait starts no round, and skips the operator's jobs")
     func passive() async throws {
         let (jobs, rounds) = (makeJobs(), JobRounds())

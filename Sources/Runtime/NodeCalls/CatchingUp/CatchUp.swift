@@ -50,6 +50,8 @@ package struct CatchUp: PeerHandler {
 
     /// Runs these kinds of jobs now, for all projects.
     package func run(_ kinds: Set<JobKind>, within time: Duration) async throws(NotCaughtUp) {
+        // A node meters only the projects that it knows.
+        let kinds = kinds.contains(.meters) ? kinds.union([.access]) : kinds
         try await take(CatchUpStep.ofOperator.filter { kinds.contains($0.kind) }, for: nil, within: time)
     }
 

@@ -15,7 +15,7 @@ extension Log {
             let answer = try await options.client().send(.post, "log/resize", body: body, within: 60, expecting: "logs")
             try options.show(answer, text: Table(["log", "used", "from", "to"], answer[list: "logs"]).text)
             if dryRun { return }
-            Progress.say("Set cluster-log-bytes to \(bytes) too. Restores and nodes of version 0.2.0 need it.")
+            Progress.say("Set cluster-log-bytes to \(bytes) too. A restore creates streams of that size.")
         }
 
         private func byteCount() throws -> Int {

@@ -66,6 +66,18 @@ struct RunQueueTests {
         #expect(times == [0, 1, 2, 3, 5, 9, 17, 33, 65])
     }
 
+    @Test("Catching up waits for a run that rests briefly after a restore, but not for a retry")
+    mutating func shortRest() {
+        list(players: [1])
+        _ = send(at: 0, .deferred)
+        var waits = [queue.hasWork(at: .zero)]
+        queue.hurry(at: .zero)
+        waits.append(queue.hasWork(at: .zero))
+        _ = send(at: 1, .failed)
+        waits.append(queue.hasWork(at: .seconds(5)))
+        #expect(waits == [false, true, false])
+    }
+
     @Test("Successes allow one early attempt for each wait, and only a person repeats a deferred run")
     mutating func earlyAttempts() {
         list(players: [1])

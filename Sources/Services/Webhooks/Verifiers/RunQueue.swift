@@ -35,6 +35,8 @@ struct RunQueue {
     private static let scheduleLength = 3
     /// Another leaderboard's response doesn't wake this queue.
     private static let admissionInterval = Duration.milliseconds(100)
+    /// Catching up waits for rests up to this length, which covers a run's first five.
+    private static let shortRest = Duration.seconds(4)
 
     private var entries: [Entry] = []
     /// The players with a request in flight.
@@ -47,8 +49,13 @@ struct RunQueue {
 
     var isSending: Bool { !busy.isEmpty }
 
-    /// Whether a run is being sent, or is due to be.
-    func hasWork(at now: Duration) -> Bool { isSending || entries.contains { $0.dueAt.map { $0 <= now } ?? false } }
+    /// Whether a run is being sent, is due to be, or is about to end the rest that `hurry` gave it.
+    func hasWork(at now: Duration) -> Bool {
+        isSending
+            || entries.contains { entry in
+                entry.dueAt.map { $0 <= (entry.sentAt == nil ? now + Self.shortRest : now) } ?? false
+            }
+    }
 
     var hasUnsent: Bool { entries.contains { $0.attemptCount == 0 } }
 

@@ -159,7 +159,7 @@ class OnOneNode(DataTest):
             self.ask("POST", "/v1/leaderboards", board["definition"] | {"id": board["leaderboard"]})
 
     def test_a_new_kind_of_state_needs_a_decision(self) -> None:
-        source = (REPOSITORY / "Sources/Core/ShardEngine/Kernel/Shard+Components.swift").read_text()
+        source = (REPOSITORY / "Sources/Core/ShardEngine/ComponentList.swift").read_text()
         kinds = set(re.findall(r"(\w+)\.self", source))
         self.ask("POST", "/v1/leaderboards", {"id": "race"})
         self.node.catch_up("feed")

@@ -103,7 +103,7 @@ struct ComponentTests {
     func independent() throws {
         let rules = ComponentRules(.here)
         #expect(rules.problems == [])
-        let list = try #require(Repository.here.texts["\(ComponentRules.engine)/Kernel/Shard+Components.swift"])
+        let list = try #require(Repository.here.texts["\(ComponentRules.engine)/ComponentList.swift"])
         #expect(Set(list.matches(of: /(\w+)\.self/).map { String($0.1) }) == rules.componentNames)
     }
 

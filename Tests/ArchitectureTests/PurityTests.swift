@@ -13,7 +13,7 @@ enum Purity {
         // Gates and budgets are shared by all threads.
         ("Synchronization", "Sources/Core/Leaderboards/Sharing/"),
         // Which thread frees memory affects no outcome.
-        ("Synchronization", "Sources/Core/ShardEngine/Kernel/Allocator.swift"),
+        ("Synchronization", "Sources/Core/ShardEngine/Kernel/Support/Allocator.swift"),
         ("Foundation", "Sources/Core/Leaderboards/Time/TimeZoneRules.swift"),
         // Unicode tables that are part of the program.
         ("_FoundationICU", "Sources/Core/NameRules/ICU.swift"),

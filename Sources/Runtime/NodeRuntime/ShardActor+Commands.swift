@@ -166,12 +166,12 @@ extension ShardActor {
             var isServed = true
             let shown = try await show(at: place, for: project) { shard in
                 isServed = place == nil || serves(project)
-                return shard.values.missingStore(of: project).isEmpty ? body(shard) : nil
+                return shard.missingStore(of: project).isEmpty ? body(shard) : nil
             }
             guard isServed else { throw .divided }
             if let value = shown.value { return value }
             try await admitRead(of: project)
-            try await load(shard.values.missingStore(of: project))
+            try await load(shard.missingStore(of: project))
         }
     }
 

@@ -23,7 +23,7 @@ extension ShardActor {
             try admitWaiter(of: project)
             guard has(place), serves(project) else { throw .divided }
             try expectNoneLeaving(project)
-            if database != nil, case let store = shard.values.missingStore(of: project), !store.isEmpty {
+            if database != nil, case let store = shard.missingStore(of: project), !store.isEmpty {
                 try await load(store)
                 continue
             }

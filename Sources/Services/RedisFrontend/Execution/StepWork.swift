@@ -47,7 +47,7 @@ final class StepWork<Value: Sendable>: ShardWork, @unchecked Sendable {
     func missing(in shard: Shard) -> [MissingPiece] {
         guard shard.hasStored else { return [] }
         return usesKeys
-            ? (keys + hiddenKeys).flatMap { shard.missing(for: $0) } : shard.values.missingStore(of: project)
+            ? (keys + hiddenKeys).flatMap { shard.missing(for: $0) } : shard.missingStore(of: project)
     }
 
     func run(_ step: ShardStep, into record: inout RecordBuilder) { value = body(step.shard, &record, step.seed) }

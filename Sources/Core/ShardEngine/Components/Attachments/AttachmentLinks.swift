@@ -1,5 +1,4 @@
 import Leaderboards
-import RankTrees
 import ShardModel
 
 // Links follow their entries in the code that applies operations, so only adding an attachment needs one of its own.
@@ -86,9 +85,6 @@ extension SeasonName {
     static let allTimeRanking = SeasonName(window: "", id: Season.allTime.id)
 
     fileprivate static func abandoned(_ tag: UInt32) -> SeasonName { SeasonName(window: "\u{2}", id: String(tag)) }
-
-    /// The draft's name for a real ranking, and the reverse.
-    var counterpart: SeasonName { SeasonName(window: window.otherSide, id: id) }
 }
 
 extension Board {

@@ -1,6 +1,5 @@
 import Leaderboards
 import RankTrees
-import ShardModel
 
 /// The users whom a project has hidden in all its leaderboards.
 ///
@@ -44,15 +43,6 @@ final class BannedUsers {
 }
 
 extension Leaderboard {
-    /// Adds a member. A user whom the project has banned is hidden from the beginning.
-    func addMember(named name: UnsafeRawBufferPointer) -> UInt32 {
-        let member = members.member(named: name)
-        if let banned = account?.banned, banned.contains(name) {
-            members.setMark((members.marks[member] ?? 0) | HidingReason.project.rawValue, of: member)
-        }
-        return member
-    }
-
     /// Hides those whom the project has banned while the leaderboard was on disk, and shows those it has pardoned.
     func followBans() {
         if isPlainSet {

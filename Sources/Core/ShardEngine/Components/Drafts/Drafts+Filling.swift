@@ -190,9 +190,3 @@ extension Drafts {
         return true
     }
 }
-
-extension Leaderboard {
-    func missingBoards(of slots: some Sequence<SeasonSlot>) -> [MissingPiece] {
-        slots.filter { $0.board == nil }.map { .season(leaderboard: number, window: $0.window, season: $0.season.id) }
-    }
-}

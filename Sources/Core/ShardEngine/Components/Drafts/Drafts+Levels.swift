@@ -113,12 +113,6 @@ extension Note {
 }
 
 extension Leaderboard {
-    /// The level that a part ranks.
-    var rankedLevel: FeedEvent.Dimension? {
-        let path = key.id.utf8.split(separator: 1, maxSplits: 2).map { String(decoding: $0, as: UTF8.self) }
-        return kind.isPart && path.count == 3 ? FeedEvent.Dimension(name: path[1], value: path[2]) : nil
-    }
-
     func lags(behind whole: Leaderboard) -> Bool {
         guard let draft else { return false }
         return draft.state.isAdopted != whole.draft?.state.isAdopted || draft.state.id != whole.draft?.state.id

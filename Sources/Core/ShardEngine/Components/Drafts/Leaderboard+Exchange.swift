@@ -1,5 +1,4 @@
 import Leaderboards
-import RankTrees
 import ShardModel
 
 extension Leaderboard {
@@ -45,11 +44,6 @@ extension Leaderboard {
             let isUsual = slot.isDraft ? own == former : own == new || own == drafted
             changeNotes { $0[slot.note.scoring.bytes] = isUsual ? nil : own.encoded }
         }
-    }
-
-    /// The entries that count as the project's.
-    var countedRows: Int {
-        seasons.reduce(allTime.count) { $0 + ($1.isDraft ? 0 : $1.isClosed ? $1.entryCount : $1.board?.count ?? 0) }
     }
 
     private func swapAllTime(at index: Int) {

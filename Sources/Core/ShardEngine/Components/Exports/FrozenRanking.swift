@@ -82,15 +82,8 @@ extension Board {
         exports?.last { $0.request == identity && !$0.isDiscarded }
     }
 
-    /// Call this before changing or removing an entry. Checkpoints and exports in progress may need the old one.
-    @inline(__always)
-    func willChange(_ slot: UInt32) {
-        if exports != nil { preserveForExports(slot) }
-        touch(slot)
-    }
-
     @inline(never)
-    private func preserveForExports(_ slot: UInt32) {
+    func preserveForExports(_ slot: UInt32) {
         exports?.removeAll(where: \.isDiscarded)
         for export in exports ?? [] { export.preserve(slot, of: self) }
         if exports?.isEmpty == true { exports = nil }

@@ -3,11 +3,6 @@ import ShardModel
 
 // The keys in a value store. Precondition: `missingStore` returns nothing.
 extension RedisValues {
-    package func missingStore(of project: String) -> [MissingPiece] {
-        guard shard.hasStored, valueStore(ofProject: project) == nil else { return [] }
-        return shard.missingWhole(LeaderboardKey(project: project, id: "").valueStore).map { [$0] } ?? []
-    }
-
     @inline(__always)
     func valueStore(ofProject project: String) -> Leaderboard? {
         if let last = shard.states.values.lastStore, last.key.project == project { return last }

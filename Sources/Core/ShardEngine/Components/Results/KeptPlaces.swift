@@ -49,7 +49,7 @@ extension Results {
     /// Call this right before a player is erased from a part.
     func keepPlaces(as erased: ErasedMember, in part: Leaderboard, of whole: Leaderboard, _ record: inout RecordBuilder)
     {
-        closeLaggingSeasons(of: part, in: whole, into: &record)
+        shard.closeLaggingSeasons(of: part, in: whole, into: &record)
         guard part.hasClosedSeasons else { return }
         shard.note(Note.erasedMember(named: part.members.nextPlaceholder), erased, in: part, &record)
     }
@@ -136,18 +136,5 @@ extension Members {
         let key = Note.erasedMember(named: name(of: member)).bytes
         erasedCache[member] = nil
         changeNotes { $0[key] = nil }
-    }
-}
-
-extension Board {
-    /// Hides the row of an erased member, and removes its metadata.
-    func keepPlace(at slot: UInt32) {
-        setHidden(true, member(of: slot))
-        hasNamelessTies = rules.tie == .member
-        guard metadata[slot] != nil else { return }
-        content -= hash(of: slot)
-        touch(slot)
-        setMetadata(nil, of: slot)
-        content += hash(of: slot)
     }
 }

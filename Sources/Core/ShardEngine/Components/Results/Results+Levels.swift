@@ -58,22 +58,6 @@ extension Results {
         _ = advance(LevelPass(season: slot.name), in: whole, &record) { _ in true }
     }
 
-    /// Closes the seasons of a part that its whole has closed, so that a change of open seasons leaves them alone.
-    ///
-    /// - Parameter whole: required in the trash
-    func closeLaggingSeasons(of part: Leaderboard, in whole: Leaderboard? = nil, into record: inout RecordBuilder) {
-        for slot in (whole ?? shard.inMemory(shard.whole(of: part.key)))?.laggingSeasons(of: part) ?? [] {
-            guard part.kind.isInTrash else {
-                shard.close(slot, of: part, into: &record)
-                continue
-            }
-            let closing = CloseSeasonOperation(
-                leaderboard: part.number, window: slot.window, season: slot.season.id,
-                entryCount: slot.board?.count ?? 0, content: slot.board?.content ?? .zero)
-            shard.apply(shard.log(closing, into: &record))
-        }
-    }
-
     /// Nil if the ranking has no entries in the season. Precondition: its pieces are loaded.
     func standings(of scope: RewardScope, inSeasonAt index: Int, of whole: Leaderboard, at now: Timestamp)
         -> SeasonPlaces?
@@ -200,14 +184,6 @@ extension Leaderboard {
         return members.notes.decoded(key)
     }
 
-    /// The open seasons of a part that are closed here, except snapshots.
-    func laggingSeasons(of part: Leaderboard) -> [SeasonSlot] {
-        part.seasons.filter { own in
-            !own.isClosed && !own.isDraft && !showsAllTime(own.window)
-                && index(ofSeason: own.season.id, window: own.window).map { seasons[$0].isClosed } == true
-        }
-    }
-
     /// Whether a surplus season of this leaderboard, or of one of its parts, must stay for the sake of a result.
     func needs(_ slot: SeasonSlot, ofPart isPart: Bool) -> Bool {
         if isHeld(slot) { return true }
@@ -215,11 +191,5 @@ extension Leaderboard {
         guard isPart else { return members.notes[Note.levelPass(of: slot.note)] != nil }
         guard let own = index(ofSeason: slot.season.id, window: slot.window).map({ seasons[$0] }) else { return false }
         return own.isClosed ? keepsLevelPlaces(in: own) : pendingRewards(of: own).involveLevels
-    }
-}
-
-extension Leaderboard.SeasonSlot {
-    func selector(_ scope: RewardScope) -> BoardSelector {
-        BoardSelector(window: window, season: season.id).selecting(scope)
     }
 }

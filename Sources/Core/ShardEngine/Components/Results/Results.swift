@@ -171,23 +171,6 @@ extension Leaderboard {
         Array(SHA256.digest(of: Array(identity(of: slot).utf8) + scope.encoded).bytes.prefix(16)).hexadecimal
     }
 
-    /// When a season closes because its tournament's duration is over. Nil if the window's schedule decides.
-    func earlyClosing(of season: Season, window: String) -> Timestamp? {
-        guard form.isTournament, !kind.isPart, let rules = form.definition.contest.tournament,
-            rules.closesAfterDuration,
-            rules.window == window
-        else { return nil }
-        return rules.endOfPlay(in: season)
-    }
-
-    /// When an open season is due to close.
-    func closing(of slot: SeasonSlot) -> Timestamp {
-        guard let early = earlyClosing(of: slot.season, window: slot.window), overtime(of: slot) == nil else {
-            return slot.closesAt
-        }
-        return min(slot.closesAt, early)
-    }
-
     fileprivate func claimHold(of window: String) -> ClaimHold? {
         showsAllTime(window) && rewards(of: window).isEmpty ? nil : form.definition.contest.claimHold
     }

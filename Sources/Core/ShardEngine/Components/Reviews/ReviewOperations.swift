@@ -1,4 +1,3 @@
-import Leaderboards
 import ShardModel
 
 /// Operation 39, sets the review rules.
@@ -44,19 +43,4 @@ struct ReviewOperation: SimpleOperation, FieldCoded {
     }
 
     static let layout = Layout(Self.init, .fixed(\.leaderboard), .enumCase(\.change), .value(\.review))
-}
-
-/// Operation 41, sets the reasons why a leaderboard hides a player, as the bits of `HidingReason`. It may also apply to
-/// all parts that have the player, and makes an event if it is announced.
-struct HidingOperation: LeaderboardOperation, FieldCoded {
-    var tag: OperationTag { .hiding }
-    let leaderboard: UInt32
-    let user: [UInt8]
-    let marks: UInt8
-    let includesParts: Bool
-    let isAnnounced: Bool
-
-    static let layout = Layout(
-        Self.init, .fixed(\.leaderboard), .bytes(\.user), .fixed(\.marks), .flag(\.includesParts), .flag(\.isAnnounced)
-    ).checking("user") { 1...LeaderboardDefinition.userByteCountMax ~= $0.user.count }
 }

@@ -102,7 +102,7 @@ extension VerifiedRuns {
         while let number = check.owners.last {
             guard budget > 0, record.hasRoomForDueWork, shard.missing(numbered: number) == nil else { return true }
             if case .resident(let owner)? = shard.leaderboards[number], shard.whole(of: owner.key) == whole.key {
-                if owner !== whole { shard.results.closeLaggingSeasons(of: owner, in: whole, into: &record) }
+                if owner !== whole { shard.closeLaggingSeasons(of: owner, in: whole, into: &record) }
                 guard search(owner, of: whole, budget: &budget, &record) else { return true }
             }
             budget -= Self.searchedEntryCountMax / Self.searchedPartCountMax

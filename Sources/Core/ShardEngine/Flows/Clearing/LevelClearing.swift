@@ -65,7 +65,7 @@ package struct LevelClearing {
     /// Closes the seasons of a part that must not change any more.
     private func catchUp(_ part: Leaderboard, with whole: Leaderboard, _ record: inout RecordBuilder) throws(Refusal) {
         try record.requireRoomForClosing()
-        shard.results.closeLaggingSeasons(of: part, in: whole, into: &record)
+        shard.closeLaggingSeasons(of: part, in: whole, into: &record)
         try shard.takeDueSnapshots(of: part, into: &record)
     }
 

@@ -1,5 +1,4 @@
 package import Leaderboards
-import RankTrees
 package import ShardModel
 
 extension Shard {
@@ -76,20 +75,6 @@ extension Shard {
         try record.reserve(count + settings.records.scoreByteCountMax)
     }
 
-    /// Numbers are never used twice. The last ones are left for what has begun already.
-    package func requireUnusedNumber() throws(Refusal) {
-        let limit = UInt32.max - (1 << 20)
-        if nextNumber >= limit { throw .limitReached(what: "keys that a shard ever had", limit: Int(limit)) }
-    }
-
-    /// - Parameter others: how many more keys the command creates
-    package func requireRoomForLeaderboard(in project: String, besides others: Int = 0) throws(Refusal) {
-        try requireUnusedNumber()
-        let limit = settings.leaderboardCountMax - others
-        if leaderboards.count < limit || numbers.keyCount(of: project) < limit { return }
-        throw .limitReached(what: "leaderboards of a shard", limit: settings.leaderboardCountMax)
-    }
-
     /// Deletes a leaderboard with all its boards. If `version` is given, only if the definition still has it.
     package func delete(
         _ key: LeaderboardKey, ifVersion version: UInt32? = nil, into record: inout RecordBuilder
@@ -114,67 +99,6 @@ extension Shard {
         if inMemory(key)?.kind.policy.events == .ifAdopted { adoptions.noteDeletion(of: key, &record) }
         deleteParts(of: number, into: &record)
         discard(number, into: &record)
-    }
-
-    func apply(_ operation: DefineOperation) {
-        savepoint?.willDefine(operation.leaderboard)
-        nextNumber = max(nextNumber, operation.leaderboard + 1)
-        let account = account(of: operation.key.project)
-        // All keys share one copy of the project's name.
-        let key = LeaderboardKey(project: account.project, id: operation.key.id)
-        let leaderboard = Leaderboard(
-            number: operation.leaderboard, key: key, seed: operation.seed, definition: operation.definition,
-            createdAt: time, updatedAt: time, limits: limits)
-        account.countCreation(of: key, leaderboard.kind)
-        leaderboard.join(account)
-        leaderboards[operation.leaderboard] = .resident(leaderboard)
-        numbers.insert(key, leaderboard.kind, number: leaderboard.number)
-        bookkeeping.addedKeyCount &+= 1
-        values.watches.noteChange(of: key)
-        recent.removeAll()
-        changed(leaderboard)
-    }
-
-    func apply(_ operation: RedefineOperation) {
-        let leaderboard = residentLeaderboard(operation.leaderboard)
-        // Outcomes belong to the whole leaderboard. Searching them for thousands of parts would take long.
-        if leaderboard.kind.policy.isListed {
-            idempotencyKeys.rewriteOutcomes(of: leaderboard, for: operation.definition)
-        }
-        leaderboard.redefine(operation.definition, at: time)
-        changed(leaderboard)
-        // Something may be due earlier now.
-        leaderboard.enlist()
-    }
-
-    /// - Parameter isCounted: false if the leaderboard goes on in another shard
-    func applyDeletion(of number: UInt32, isCounted: Bool = true) {
-        guard let residency = leaderboards.removeValue(forKey: number) else { return }
-        numbers.remove(residency.key)
-        dimensionValues.sweeps[number] = nil
-        deadlines[number] = nil
-        let size: LeaderboardSize
-        switch residency {
-        case .resident(let leaderboard):
-            savepoint?.willDelete(leaderboard)
-            checkpoints.pendingRetirements += leaderboard.stored?.all ?? []
-            size = leaderboard.countedSize
-            usage.residents.leave(leaderboard)
-        case .stored(let stored):
-            bookkeeping.storedCount -= 1
-            size = stored.size
-        }
-        let account = usage.account(of: residency.key.project)
-        if isCounted {
-            account.countDeletion(of: residency.key, residency.kind)
-        } else {
-            account.count(residency.kind, -1)
-        }
-        if residency.kind.policy.counted != .nothing { account.count(LeaderboardSize(), insteadOf: size) }
-        if residency.kind == .valueStore { account.scratch = ScratchSpace() }
-        quotas.dropScratch(of: residency.key)
-        recent.removeAll()
-        isDirty = true
     }
 
     /// A window that was removed and comes back must have the same seasons as before, because they are still stored
@@ -212,11 +136,5 @@ extension Shard {
                 throw .immutable(field: "windows.\(window.name)")
             }
         }
-    }
-}
-
-extension Refusal {
-    static func invalid(_ field: String, _ code: String, _ message: String) -> Refusal {
-        .invalidDefinition([DefinitionProblem(field: field, code: code, message: message)])
     }
 }

@@ -4,9 +4,6 @@ package import ShardModel
 // The `TimedWork` that is due. At midnight much is due at once, and scores come first: the
 // leaderboards are found once and worked on a few at a time.
 extension Shard {
-    /// The `Work` after which a step takes no further leaderboard.
-    static let dueWorkMax = 256
-
     /// The next time at which `doDueWork` has something to do.
     package var nextDeadline: Timestamp? { leaderboards.values.lazy.compactMap { self.nextDue(of: $0) }.min() }
 

@@ -37,12 +37,4 @@ extension Shard {
         for leaderboard in all { _ = try doDueWork(in: leaderboard, into: &record) }
         return new
     }
-
-    /// Nil if the leaderboard has the real time.
-    package func isOverByTestClock(_ season: Season?, of key: LeaderboardKey, now: Timestamp) -> Bool? {
-        guard let end = season?.end, let own = (try? resident(key, at: now))?.time(at: now), own != now else {
-            return nil
-        }
-        return end <= own
-    }
 }

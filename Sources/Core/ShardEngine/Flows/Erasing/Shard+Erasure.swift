@@ -1,5 +1,4 @@
 package import Leaderboards
-import RankTrees
 package import ShardModel
 
 // An erasure that keeps bans restores them in the same step, so no score can get in between.
@@ -48,13 +47,6 @@ extension Shard {
         // The reviews are gone, so hiding by a review becomes a ban.
         if wasHidden { hideSilently(user, marks: HidingReason.leaderboard.rawValue, on: leaderboard, into: &record) }
         return hadEntry
-    }
-
-    /// Hides a player without entries, and makes no event.
-    func hideSilently(_ user: [UInt8], marks: UInt8, on leaderboard: Leaderboard, into record: inout RecordBuilder) {
-        let operation = HidingOperation(
-            leaderboard: leaderboard.number, user: user, marks: marks, includesParts: false, isAnnounced: false)
-        apply(log(operation, into: &record))
     }
 
     /// Erases a player from the player directory. Precondition: that is in memory, if it exists.

@@ -41,13 +41,3 @@ extension FeedBoard {
         return (board, FeedEvent.Dimension(name: part.dimension, value: part.value))
     }
 }
-
-extension LeaderboardKey {
-    /// Nil unless this is the key of a level's part.
-    var announcedLevel: LeaderboardPart? {
-        let names = id.utf8.split(separator: 1, maxSplits: 2).map { String(decoding: $0, as: UTF8.self) }
-        guard names.count == 3, kind == .part else { return nil }
-        let whole = LeaderboardKey(project: project, id: names[0])
-        return LeaderboardPart(whole: whole, dimension: names[1], value: names[2])
-    }
-}

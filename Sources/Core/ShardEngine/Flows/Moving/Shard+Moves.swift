@@ -1,5 +1,4 @@
 package import Leaderboards
-internal import RankTrees
 package import ShardModel
 
 // Leaderboards move between shards through the log of the shard that gets them. So followers, mirrors, backups and
@@ -119,27 +118,12 @@ extension Shard {
             .isEmpty
     }
 
-    /// The leaderboard that a part or a draft belongs to, and goes with. Otherwise the key itself.
-    func whole(of key: LeaderboardKey) -> LeaderboardKey {
-        // By the id alone, because every release must replay a division alike.
-        guard key.kind.policy.moved == .withOwner else { return key }
-        if let deleted = DeletedLeaderboard(trashKey: key) { return deleted.key }
-        return owner(namedBy: key)
-    }
-
     /// The key whose hash places another one in a division. An earlier division may have left a client's key in the
     /// wrong shard, and then only its name leads to a child.
     func anchor(of key: LeaderboardKey, in division: Division?) -> LeaderboardKey {
         let whole = whole(of: key)
         guard whole != key, let division, division.isByKind, partNumber(key) == nil, contains(key) else { return whole }
         return division.start.shard(of: key) == division.start.shard(of: whole) ? key : whole
-    }
-
-    /// The key itself unless the shard has the leaderboard with which its id begins.
-    private func owner(namedBy key: LeaderboardKey) -> LeaderboardKey {
-        let whole = LeaderboardKey(
-            project: key.project, id: String(decoding: key.id.utf8.prefix { $0 != 1 }, as: UTF8.self))
-        return contains(whole) ? whole : key
     }
 
     // MARK: Deciding
@@ -189,14 +173,6 @@ extension Shard {
     private func numbersOfWholes(in division: Division? = nil, where isMeant: (LeaderboardKey) -> Bool) -> [UInt32] {
         leaderboards.filter { !$0.value.key.isSpreadValueStore && isMeant(anchor(of: $0.value.key, in: division)) }.keys
             .sorted()
-    }
-
-    func keeps(_ key: LeaderboardKey, after division: Division) -> Bool {
-        division.inForce.shard(of: key) == id.number
-    }
-
-    func keeps(_ project: String, after division: Division) -> Bool {
-        division.inForce.shard(Int(id.number), serves: project)
     }
 
     // MARK: Doing

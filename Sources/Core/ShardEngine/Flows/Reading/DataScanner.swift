@@ -48,7 +48,7 @@ package struct DataScanner {
     package init(_ shard: Shard) { self.shard = shard }
 
     package func missing(for source: PlayerData.Source) -> [MissingPiece] {
-        shard.missing(toExport: source) + shard.values.missingStore(of: source.key.project)
+        shard.missing(toExport: source) + shard.missingStore(of: source.key.project)
     }
 
     /// Empty if the key doesn't exist. Precondition: the pieces returned by `missing(for:)` are loaded.

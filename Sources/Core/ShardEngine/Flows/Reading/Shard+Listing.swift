@@ -51,11 +51,6 @@ extension Shard {
         }
         return account.banCount ?? 0 > 0 || account.adoptions.cases[stored.key] != nil
     }
-
-    /// Whether a key's set has expired but still exists.
-    func isExpired(_ key: LeaderboardKey, at now: Timestamp) -> Bool {
-        numbers[key].map { deadlines.isOver($0, at: now) } ?? false
-    }
 }
 
 extension LeaderboardLoader {

@@ -1,5 +1,4 @@
 internal import Leaderboards
-import RankTrees
 import ShardModel
 
 extension Shard {
@@ -112,7 +111,7 @@ extension Shard {
             guard residentLeaderboard(operation.leaderboard).definition.isPlainSet else {
                 throw ReplayError.outcomeDiffers("deadline of a leaderboard that is no plain set")
             }
-            keyspace.apply(operation)
+            apply(operation)
         case .dropSnapshot, .dropSeason:
             let operation = try prepare(DropSeasonOperation(from: &reader, tag), load)
             guard apply(operation) else { throw ReplayError.outcomeDiffers("removal of season \(operation.season)") }

@@ -1,5 +1,4 @@
 package import Leaderboards
-import RankTrees
 package import ShardModel
 
 /// The serving shard's part in a partial restore (`docs/internals/backups.md`).
@@ -20,7 +19,7 @@ package struct PartialRestore {
             }
             return [piece]
         case .receive, .discard: return []
-        case .stage: return shard.values.missingStore(of: key.project)
+        case .stage: return shard.missingStore(of: key.project)
         case .commit(let commit):
             if case let pieces = missing(toSurvey: commit.batch), !pieces.isEmpty { return pieces }
             if commit.batch.isDefined { return shard.trash.missing(toDelete: commit.batch.keys[0], at: now) }
@@ -147,7 +146,7 @@ package struct PartialRestore {
 
     private func missing(toSurvey batch: RestoreBatch) -> [MissingPiece] {
         let key = batch.keys[0]
-        return shard.values.missingStore(of: key.project)
+        return shard.missingStore(of: key.project)
             + (batch.isDefined ? shard.tombstones.missingForCommitments(of: key, from: batch.moment) : [])
     }
 

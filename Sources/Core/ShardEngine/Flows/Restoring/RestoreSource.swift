@@ -18,7 +18,7 @@ package struct RestoreSource {
 
     package init(_ shard: Shard, loader: LeaderboardLoader, project: String, destination: String) throws(LoadError) {
         (self.shard, self.loader, self.project, self.destination) = (shard, loader, project, destination)
-        try load(shard.values.missingStore(of: project))
+        try load(shard.missingStore(of: project))
     }
 
     /// Adds the erasures that this shard lists.
@@ -290,21 +290,5 @@ extension Leaderboard {
             return true
         }
         return names
-    }
-}
-
-extension Note {
-    /// The first run after the letter, which is the player in every note about one. Nil if no run follows.
-    static func player(inKey key: UnsafeRawBufferPointer) -> UnsafeRawBufferPointer? {
-        var reader = ByteReader(key)
-        do throws(ByteReader.Problem) {
-            if try reader.read(UInt8.self) == seasons[0] {
-                for _ in 0..<2 { _ = try reader.readRun() }
-                _ = try reader.read(UInt8.self)
-            }
-            return try reader.readRun()
-        } catch {
-            return nil
-        }
     }
 }

@@ -1,4 +1,5 @@
 package import Leaderboards
+package import ShardModel
 
 // Finds sets that were created recently, for blocked clients. Leaderboard numbers only increase, so looking at the
 // latest ones is enough: creating a set needs no notification, and a shard without blocked clients has nothing to do.
@@ -21,4 +22,22 @@ extension Keyspace {
         }
         return set.count > 0
     }
+
+    /// Precondition: the key's set is in memory, if it exists.
+    package func fingerprint(of key: LeaderboardKey, at now: Timestamp) -> SetFingerprint {
+        if let set = shard.sortedSet(key, at: now)?.leaderboard {
+            return .present(number: set.number, changeCount: set.changeCount, set.allTime.content)
+        }
+        // An expired set has the same fingerprint as after its deletion, which clients can't distinguish.
+        let value = shard.values.value(key, at: now)
+        return .present(
+            number: 0, changeCount: shard.values.watches.stamp(of: key, record: shard.recordInTheMaking),
+            ContentHasher(seed: value == nil ? 0 : 1).finalize())
+    }
+}
+
+/// Detects changes of a set, even if they were reverted. A set that was evicted in the meantime may count as changed.
+package enum SetFingerprint: Hashable, Sendable {
+    case absent(lastDeleted: UInt32)
+    case present(number: UInt32, changeCount: UInt64, ContentHash)
 }

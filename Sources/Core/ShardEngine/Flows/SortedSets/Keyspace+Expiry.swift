@@ -8,15 +8,8 @@ extension Keyspace {
     /// Sets or removes the deadline of a plain set. If the deadline has passed, delete the set instead.
     package func setDeadline(_ deadline: Timestamp?, of set: SortedSet, into record: inout RecordBuilder) {
         precondition(set.isPlain, "only plain sets have deadlines")
-        apply(shard.log(DeadlineOperation(leaderboard: set.leaderboard.number, deadline: deadline), into: &record))
-    }
-
-    func apply(_ operation: DeadlineOperation) {
-        let leaderboard = shard.residentLeaderboard(operation.leaderboard)
-        shard.savepoint?.willChangeDeadline(of: leaderboard)
-        leaderboard.deadline = operation.deadline
-        shard.deadlines[operation.leaderboard] = operation.deadline
-        shard.changed(leaderboard)
+        shard.apply(
+            shard.log(DeadlineOperation(leaderboard: set.leaderboard.number, deadline: deadline), into: &record))
     }
 
     /// Deletes a key's set or value if it has expired, so that the key can be reused. Ignores a set that is only on disk: it was
@@ -78,5 +71,4 @@ extension Keyspace {
         }
         return count
     }
-
 }

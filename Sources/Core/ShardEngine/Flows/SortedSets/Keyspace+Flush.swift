@@ -93,7 +93,7 @@ extension Keyspace {
     package func deletePlainSets(
         of project: String, database: Int?, _ kinds: StoredKinds, into record: inout RecordBuilder
     ) -> Bool {
-        guard database == nil || shard.values.missingStore(of: project).isEmpty else { return false }
+        guard database == nil || shard.missingStore(of: project).isEmpty else { return false }
         // A tag and a number of at most five bytes.
         let countMax = shard.settings.records.commandByteCountMax / 6
         var count = 0

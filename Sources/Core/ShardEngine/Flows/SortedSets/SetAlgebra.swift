@@ -1,19 +1,5 @@
 import Leaderboards
 
-/// A member with its score.
-package struct ScoredMember: Sendable, Hashable {
-    package var member: [UInt8]
-    package var score: Double
-    /// The exact score, if it's an integer that the double may not hold.
-    package var integer: Int64?
-
-    package init(member: [UInt8], score: Double, integer: Int64? = nil) {
-        self.member = member
-        self.score = score
-        self.integer = integer
-    }
-}
-
 /// A set or a sorted set as the input of a union, an intersection or a difference. Members of sets have the score 1.
 package enum MemberSource {
     case sortedSet(SortedSet)

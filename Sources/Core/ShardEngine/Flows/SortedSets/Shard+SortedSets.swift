@@ -4,23 +4,6 @@ package import ShardModel
 
 // Sorted sets for the commands of the Redis protocol. Precondition: everything that `missing(for:)` returns is loaded.
 extension Shard {
-    /// The effect on an entry.
-    package enum SetChange: Sendable {
-        case added, changed, unchanged
-    }
-
-    /// The set of a key; nil if it has expired by `now`, the time of the record or query.
-    package func sortedSet(_ key: LeaderboardKey, at now: Timestamp) -> SortedSet? {
-        guard let number = numbers[key] else { return nil }
-        let leaderboard = residentLeaderboard(number)
-        // Clients have access to a part only through its leaderboard.
-        guard leaderboard.kind.holdsSortedSet || leaderboard.kind.mayOwnParts, !leaderboard.isExpired(at: now) else {
-            return nil
-        }
-        leaderboard.lastUse = now
-        return SortedSet(leaderboard: leaderboard)
-    }
-
     /// Sets the score of a member. For a leaderboard with a definition, its rules decide.
     ///
     /// - Parameters:
@@ -83,47 +66,6 @@ extension Shard {
         return sum
     }
 
-    @inline(__always)
-    func log(_ operation: SetEntryOperation, _ outcome: RankForest.Outcome, _ record: inout RecordBuilder) {
-        begin(.setEntry, in: &record)
-        operation.write(to: &record.writer)
-        record.writer.writeVarint(UInt64(outcome.newRank))
-    }
-
-    func noteChanges(ofEntries count: Int, in leaderboard: Leaderboard) {
-        leaderboard.account?.counters.setEntriesChanged &+= numericCast(count)
-        leaderboard.changeCount += UInt64(count - 1)
-        changed(leaderboard)
-    }
-
-    /// Sets the score of a member in a plain set, live or in a replay. Nil if the score is the same.
-    func enter(
-        _ member: UnsafeRawBufferPointer, known: UInt32? = nil, bits: UInt64, into leaderboard: Leaderboard
-    ) -> RankForest.Outcome? {
-        savepoint?.willChange(member, in: leaderboard)
-        let slot = known ?? leaderboard.members.member(named: member)
-        let board = leaderboard.allTime
-        let outcome: RankForest.Outcome?
-        if board.takesScoresOnly {
-            outcome = board.place(slot, named: member, key: leaderboard.rules.coding.key(ofBits: bits))
-        } else {
-            outcome = enterWithDetours(slot, bits: bits, into: board)
-        }
-        if outcome != nil { noteChanges(ofEntries: 1, in: leaderboard) }
-        return outcome
-    }
-
-    /// For sets with metadata or the like, which can only come from HTTP.
-    private func enterWithDetours(_ slot: UInt32, bits: UInt64, into board: Board) -> RankForest.Outcome? {
-        var score = Score()
-        score.append(bits: bits, type: .decimal)
-        if let existing = board.slot(of: slot), board.score(of: existing) == score { return nil }
-        let content = Board.Content(score: score, at: time, metadata: UnsafeRawBufferPointer(start: nil, count: 0))
-        let placed = board.enter(slot, content, values: [])
-        return RankForest.Outcome(
-            oldRank: placed.previousRank.map { $0.number - 1 }, newRank: placed.rank.number - 1)
-    }
-
     /// Removes a member's entry, and deletes a plain set with its last one. False if there is no entry.
     package func remove(
         _ member: UnsafeRawBufferPointer, from set: SortedSet, parts: SetParts? = nil, into record: inout RecordBuilder
@@ -133,7 +75,7 @@ extension Shard {
         _ = removeFromOpenBoards(member, of: set.leaderboard, into: &record)
         for part in (parts ?? self.parts(of: set, toRemove: 1)).candidates(for: member)
         where part.findMember(member) != nil {
-            results.closeLaggingSeasons(of: part, in: set.leaderboard, into: &record)
+            closeLaggingSeasons(of: part, in: set.leaderboard, into: &record)
             takeDueSnapshotsThatFit(of: part, into: &record)
             _ = removeFromOpenBoards(member, of: part, into: &record)
         }
@@ -146,13 +88,6 @@ extension Shard {
         SetParts(partNumbers(of: set.leaderboard).map(residentLeaderboard), of: set.leaderboard, lookupCount: count)
     }
 
-    /// Deletes a set, or a leaderboard with all its boards.
-    package func delete(_ set: SortedSet, into record: inout RecordBuilder) {
-        if set.isPlain { adoptions.noteDeletion(of: set.leaderboard.key, &record) }
-        deleteParts(of: set.leaderboard.number, into: &record)
-        discard(set.leaderboard.number, into: &record)
-    }
-
     private func makeSortedSet(
         _ key: LeaderboardKey, seed: UInt64, into record: inout RecordBuilder
     ) throws(Refusal) -> SortedSet {
@@ -163,17 +98,6 @@ extension Shard {
         adoptions.watchLeader(of: key, at: record.time)
         adoptions.announce(.created, of: key, &record)
         return SortedSet(leaderboard: define(key, .plainSet, seed: seed, into: &record))
-    }
-
-    /// Creates a key without any checks. Its number varies the seed.
-    func define(
-        _ key: LeaderboardKey, _ definition: LeaderboardDefinition, seed: UInt64, into record: inout RecordBuilder
-    ) -> Leaderboard {
-        let seed = seed &+ UInt64(nextNumber) &* 0x9E37_79B9_7F4A_7C15
-        let operation = DefineOperation(leaderboard: nextNumber, key: key, seed: seed, definition: definition)
-        log(operation, into: &record)
-        apply(operation)
-        return residentLeaderboard(operation.leaderboard)
     }
 
     /// Whether a plain set can have a member of this length.

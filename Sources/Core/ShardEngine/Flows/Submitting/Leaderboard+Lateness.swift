@@ -3,9 +3,6 @@ import ShardModel
 
 // Scores that are dated in the past. `docs/decisions/0003` has the rules.
 extension Leaderboard {
-    /// Whether an open season got its first score when it was already final.
-    func isBackfill(_ slot: SeasonSlot) -> Bool { hasNotes && members.notes[slot.note.backfill] != nil }
-
     /// Limits the time of a score from a player's device. Returns the seasons that it is late for, encoded.
     func limitTime(of operation: inout SubmissionOperation, toSecondsAgo seconds: Int, now: Timestamp) -> [UInt8] {
         let claimed = operation.at
@@ -52,8 +49,4 @@ extension Leaderboard {
         members.openSeasons?.checkedNotes = members.notes.content
         return true
     }
-}
-
-extension WindowDefinition {
-    func isFinal(_ season: Season, at now: Timestamp) -> Bool { closing(of: season) ?? .never <= now }
 }

@@ -27,21 +27,4 @@ extension Leaderboard {
         if slot.isClosed { throw .seasonClosed(window: window, season: slot.season.id) }
         return slot.board
     }
-
-    /// A score in the types of the columns, whatever their bounds are.
-    func typed(_ score: Score) throws(Refusal) -> Score {
-        var unbounded = definition
-        for index in unbounded.columns.indices {
-            (unbounded.columns[index].minimum, unbounded.columns[index].maximum) = (nil, nil)
-        }
-        do { return try unbounded.score(of: score) } catch { throw .score(error) }
-    }
-
-    /// Empty for none.
-    func value(of user: [UInt8], dimension: String) -> [UInt8] {
-        guard let member = members.find(user),
-            let index = form.definition.dimensions.firstIndex(of: dimension)
-        else { return [] }
-        return members.valueName(of: member, dimension: index)
-    }
 }

@@ -65,18 +65,6 @@ extension Shard {
         }
     }
 
-    func orderByTime(_ leaderboard: Leaderboard, into record: inout RecordBuilder) {
-        begin(.orderByTime, in: &record)
-        record.writer.writeVarint(UInt64(leaderboard.number))
-        applyOrderByTime(leaderboard)
-    }
-
-    /// Operation 21: just the number of the leaderboard.
-    func applyOrderByTime(_ leaderboard: Leaderboard) {
-        leaderboard.orderByTime()
-        changed(leaderboard)
-    }
-
     /// Opens the seasons that a score belongs to, unless the score will be refused.
     private func openSeasons(
         for operation: SubmissionOperation, _ leaderboard: Leaderboard, into record: inout RecordBuilder
@@ -142,13 +130,5 @@ extension Shard {
         }
         if isUnknown || !isWellFormed { throw .unknownDimension }
         if isUnlisted, passage.isChecked { throw .objection(.unlistedValue) }
-    }
-}
-
-extension UnsafeRawBufferPointer {
-    subscript(slice: Submission.Slice) -> UnsafeRawBufferPointer {
-        slice.isEmpty
-            ? UnsafeRawBufferPointer(start: nil, count: 0)
-            : UnsafeRawBufferPointer(rebasing: self[Int(slice.offset)..<Int(slice.offset) + Int(slice.count)])
     }
 }

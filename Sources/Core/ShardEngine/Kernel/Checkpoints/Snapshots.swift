@@ -63,6 +63,13 @@ extension Board {
         snapshot!.pendingCount -= 1
         return true
     }
+
+    /// Call this before changing or removing an entry. Checkpoints and exports in progress may need the old one.
+    @inline(__always)
+    func willChange(_ slot: UInt32) {
+        if exports != nil { preserveForExports(slot) }
+        touch(slot)
+    }
 }
 
 extension Members {

@@ -57,3 +57,8 @@ extension Leaderboard {
         return next.orNil
     }
 }
+
+extension Shard {
+    /// The `Work` after which a step takes no further leaderboard.
+    static let dueWorkMax = 256
+}

@@ -92,7 +92,7 @@ extension Shard {
     ///   be thousands
     package func missing(for key: LeaderboardKey, withParts: Bool = true) -> [MissingPiece] {
         if let whole = missingWhole(key) { return [whole] }
-        if case let store = values.missingStore(of: key.project), !store.isEmpty { return store }
+        if case let store = missingStore(of: key.project), !store.isEmpty { return store }
         guard hasStored, let number = numbers[key], case .resident(let leaderboard)? = leaderboards[number] else {
             return []
         }
@@ -134,7 +134,7 @@ extension Shard {
 
     /// As `missing(for:withParts:)`, for the UTF-8 of a key's id.
     package func missing(for id: UnsafeRawBufferPointer, of project: String, withParts: Bool) -> [MissingPiece] {
-        guard numbers.number(of: id, project: project) != nil else { return values.missingStore(of: project) }
+        guard numbers.number(of: id, project: project) != nil else { return missingStore(of: project) }
         return missing(
             for: LeaderboardKey(project: project, id: String(decoding: id, as: UTF8.self)), withParts: withParts)
     }
@@ -142,7 +142,12 @@ extension Shard {
     /// The pieces to load before creating a leaderboard: an expired set with the same key, which is deleted first, and
     /// the value store that may have the key.
     package func missingForCreating(_ key: LeaderboardKey, at now: Timestamp) -> [MissingPiece] {
-        isExpired(key, at: max(now, time)) ? missing(for: key) : values.missingStore(of: key.project)
+        isExpired(key, at: max(now, time)) ? missing(for: key) : missingStore(of: key.project)
+    }
+
+    package func missingStore(of project: String) -> [MissingPiece] {
+        guard hasStored else { return [] }
+        return missingWhole(LeaderboardKey(project: project, id: "").valueStore).map { [$0] } ?? []
     }
 }
 
@@ -150,5 +155,9 @@ extension Leaderboard {
     fileprivate func missingSeason(_ selector: BoardSelector, now: Timestamp) -> [MissingPiece] {
         guard let index = try? index(of: selector, now: now), seasons[index].board == nil else { return [] }
         return [.season(leaderboard: number, window: seasons[index].window, season: seasons[index].season.id)]
+    }
+
+    func missingBoards(of slots: some Sequence<SeasonSlot>) -> [MissingPiece] {
+        slots.filter { $0.board == nil }.map { .season(leaderboard: number, window: $0.window, season: $0.season.id) }
     }
 }

@@ -30,3 +30,19 @@ struct SeasonNote {
 extension Leaderboard.SeasonSlot {
     var note: SeasonNote { SeasonNote(window: window, season: season.id) }
 }
+
+extension Note {
+    /// The first run after the letter, which is the player in every note about one. Nil if no run follows.
+    static func player(inKey key: UnsafeRawBufferPointer) -> UnsafeRawBufferPointer? {
+        var reader = ByteReader(key)
+        do throws(ByteReader.Problem) {
+            if try reader.read(UInt8.self) == seasons[0] {
+                for _ in 0..<2 { _ = try reader.readRun() }
+                _ = try reader.read(UInt8.self)
+            }
+            return try reader.readRun()
+        } catch {
+            return nil
+        }
+    }
+}

@@ -1,5 +1,4 @@
 import Leaderboards
-import RankTrees
 
 /// Why a member is hidden. Stored as bits, so never reuse one.
 enum HidingReason: UInt8 {
@@ -47,6 +46,15 @@ extension Leaderboard {
     /// Hides the entries of hidden members in a board that was loaded.
     func hideMarked(in board: Board) {
         for member in board.candidates(among: members.marks) { board.setHidden(true, member) }
+    }
+
+    /// Adds a member. A user whom the project has banned is hidden from the beginning.
+    func addMember(named name: UnsafeRawBufferPointer) -> UInt32 {
+        let member = members.member(named: name)
+        if let banned = account?.banned, banned.contains(name) {
+            members.setMark((members.marks[member] ?? 0) | HidingReason.project.rawValue, of: member)
+        }
+        return member
     }
 }
 

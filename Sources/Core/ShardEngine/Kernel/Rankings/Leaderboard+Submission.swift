@@ -189,6 +189,23 @@ extension Leaderboard {
             writer.writeRun(member.map { members.valueName(of: $0, dimension: dimension) } ?? [])
         }
     }
+
+    /// A score in the types of the columns, whatever their bounds are.
+    func typed(_ score: Score) throws(Refusal) -> Score {
+        var unbounded = definition
+        for index in unbounded.columns.indices {
+            (unbounded.columns[index].minimum, unbounded.columns[index].maximum) = (nil, nil)
+        }
+        do { return try unbounded.score(of: score) } catch { throw .score(error) }
+    }
+
+    /// Empty for none.
+    func value(of user: [UInt8], dimension: String) -> [UInt8] {
+        guard let member = members.find(user),
+            let index = form.definition.dimensions.firstIndex(of: dimension)
+        else { return [] }
+        return members.valueName(of: member, dimension: index)
+    }
 }
 
 /// The effect of a submission on one board.

@@ -33,4 +33,10 @@ extension LeaderboardDefinition {
 extension Leaderboard {
     /// Whether it ranks the scores of another leaderboard by other rules.
     var isLegacyDraft: Bool { kind.isPart && key.id.hasSuffix(LeaderboardKey.draftEnding) }
+
+    /// The level that a part ranks.
+    var rankedLevel: FeedEvent.Dimension? {
+        let path = key.id.utf8.split(separator: 1, maxSplits: 2).map { String(decoding: $0, as: UTF8.self) }
+        return kind.isPart && path.count == 3 ? FeedEvent.Dimension(name: path[1], value: path[2]) : nil
+    }
 }

@@ -1,5 +1,4 @@
 package import Leaderboards
-import RankTrees
 package import ShardModel
 
 extension Shard {
@@ -172,6 +171,13 @@ extension Shard {
         guard let review = try reviews.decide(id, state, decision, in: key, into: &record) else { return nil }
         if let leaderboard = inMemory(key) { results.settleResults(of: leaderboard, into: &record) }
         return review
+    }
+
+    /// Hides a player without entries, and makes no event.
+    func hideSilently(_ user: [UInt8], marks: UInt8, on leaderboard: Leaderboard, into record: inout RecordBuilder) {
+        let operation = HidingOperation(
+            leaderboard: leaderboard.number, user: user, marks: marks, includesParts: false, isAnnounced: false)
+        apply(log(operation, into: &record))
     }
 }
 

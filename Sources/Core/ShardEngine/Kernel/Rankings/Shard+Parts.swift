@@ -110,14 +110,6 @@ extension Shard {
         return leaderboard
     }
 
-    func redefine(
-        _ leaderboard: Leaderboard, _ definition: LeaderboardDefinition, into record: inout RecordBuilder
-    ) {
-        var definition = definition
-        definition.version = leaderboard.definition.version + 1
-        apply(log(RedefineOperation(leaderboard: leaderboard.number, definition: definition), into: &record))
-    }
-
     /// Opens or closes the part's seasons at `instant`, so that they match those of the whole.
     private func matchSeasons(
         of part: Leaderboard, to whole: Leaderboard, at instant: Timestamp, into record: inout RecordBuilder

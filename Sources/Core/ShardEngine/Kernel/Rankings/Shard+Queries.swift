@@ -125,6 +125,14 @@ extension Shard {
         let slot = owner.seasons[index]
         return BoardView(board: slot.board, season: slot.season, sharesRanks: slot.board?.rules.ranksAreUnique == false)
     }
+
+    /// Nil if the leaderboard has the real time.
+    package func isOverByTestClock(_ season: Season?, of key: LeaderboardKey, now: Timestamp) -> Bool? {
+        guard let end = season?.end, let own = (try? resident(key, at: now))?.time(at: now), own != now else {
+            return nil
+        }
+        return end <= own
+    }
 }
 
 /// The ranking for a query: a whole board, or one dimension value of it. Empty if there is no board yet.

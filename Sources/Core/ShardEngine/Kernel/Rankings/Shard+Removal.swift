@@ -61,7 +61,7 @@ extension Shard {
             guard case .resident(let loaded)? = leaderboards[number] else { return 0 }
             whole = loaded
             // Parts don't know that a tournament closes early.
-            if record.hasRoomForDueWork { results.closeLaggingSeasons(of: leaderboard, in: loaded, into: &record) }
+            if record.hasRoomForDueWork { closeLaggingSeasons(of: leaderboard, in: loaded, into: &record) }
         }
         let leaders = leaders(of: leaderboard)
         let (outer, leading) = (record.cause, Set(leadingMembers(of: leaderboard).values))

@@ -61,11 +61,21 @@ extension Shard {
         }
         install(sealed)
     }
+
+    func orderByTime(_ leaderboard: Leaderboard, into record: inout RecordBuilder) {
+        begin(.orderByTime, in: &record)
+        record.writer.writeVarint(UInt64(leaderboard.number))
+        applyOrderByTime(leaderboard)
+    }
+
+    /// Operation 21: just the number of the leaderboard.
+    func applyOrderByTime(_ leaderboard: Leaderboard) {
+        leaderboard.orderByTime()
+        changed(leaderboard)
+    }
 }
 
 extension Leaderboard.SeasonSlot {
-    var name: SeasonName { SeasonName(window: window, id: season.id) }
-
     /// Has the next checkpoint store a sealed board again, and keeps it in memory until then.
     mutating func markRewritten() { (chunks, stored, isRewritten) = (nil, nil, true) }
 }

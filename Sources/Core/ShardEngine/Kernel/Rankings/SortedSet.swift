@@ -1,6 +1,5 @@
 package import Leaderboards
 import RankTrees
-package import ShardModel
 
 /// A sorted set as in Redis: members with scores, in ascending order of score and then of the members' bytes.
 ///
@@ -195,22 +194,16 @@ package struct SortedSet {
     }
 }
 
-/// Detects changes of a set, even if they were reverted. A set that was evicted in the meantime may count as changed.
-package enum SetFingerprint: Hashable, Sendable {
-    case absent(lastDeleted: UInt32)
-    case present(number: UInt32, changeCount: UInt64, ContentHash)
-}
+/// A member with its score.
+package struct ScoredMember: Sendable, Hashable {
+    package var member: [UInt8]
+    package var score: Double
+    /// The exact score, if it's an integer that the double may not hold.
+    package var integer: Int64?
 
-extension Keyspace {
-    /// Precondition: the key's set is in memory, if it exists.
-    package func fingerprint(of key: LeaderboardKey, at now: Timestamp) -> SetFingerprint {
-        if let set = shard.sortedSet(key, at: now)?.leaderboard {
-            return .present(number: set.number, changeCount: set.changeCount, set.allTime.content)
-        }
-        // An expired set has the same fingerprint as after its deletion, which clients can't distinguish.
-        let value = shard.values.value(key, at: now)
-        return .present(
-            number: 0, changeCount: shard.values.watches.stamp(of: key, record: shard.recordInTheMaking),
-            ContentHasher(seed: value == nil ? 0 : 1).finalize())
+    package init(member: [UInt8], score: Double, integer: Int64? = nil) {
+        self.member = member
+        self.score = score
+        self.integer = integer
     }
 }

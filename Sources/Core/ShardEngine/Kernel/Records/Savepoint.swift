@@ -80,7 +80,7 @@ final class Savepoint {
 
     func willChangeDeadline(of set: Leaderboard) {
         let inverse = DeadlineOperation(leaderboard: set.number, deadline: set.deadline)
-        inverses.append { [shard] in shard.keyspace.apply(inverse) }
+        inverses.append { [shard] in shard.apply(inverse) }
     }
 
     func willDefine(_ number: UInt32) {

@@ -42,3 +42,8 @@ extension Leaderboard {
         return seasons.filter { drafted.contains($0.ranking) || draft.rebuiltWindows.contains($0.window) }
     }
 }
+
+extension SeasonName {
+    /// The draft's name for a real ranking, and the reverse.
+    var counterpart: SeasonName { SeasonName(window: window.otherSide, id: id) }
+}

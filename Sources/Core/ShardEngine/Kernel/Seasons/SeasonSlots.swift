@@ -1,4 +1,5 @@
 internal import Leaderboards
+import ShardModel
 
 /// A leaderboard's seasons in the order in which they were opened. Removing one doesn't move the others.
 ///
@@ -45,4 +46,8 @@ struct SeasonSlots: RandomAccessCollection, MutableCollection {
         self = SeasonSlots(Array(self))
         return false
     }
+}
+
+extension Leaderboard.SeasonSlot {
+    var name: SeasonName { SeasonName(window: window, id: season.id) }
 }

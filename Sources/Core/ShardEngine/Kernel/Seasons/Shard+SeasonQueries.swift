@@ -81,3 +81,9 @@ extension Leaderboard {
         }
     }
 }
+
+extension Leaderboard.SeasonSlot {
+    func selector(_ scope: RewardScope) -> BoardSelector {
+        BoardSelector(window: window, season: season.id).selecting(scope)
+    }
+}

@@ -168,9 +168,33 @@ extension Shard {
         }
         changed(leaderboard)
     }
+
+    /// Closes the seasons of a part that its whole has closed, so that a change of open seasons leaves them alone.
+    ///
+    /// - Parameter whole: required in the trash
+    func closeLaggingSeasons(of part: Leaderboard, in whole: Leaderboard? = nil, into record: inout RecordBuilder) {
+        for slot in (whole ?? inMemory(self.whole(of: part.key)))?.laggingSeasons(of: part) ?? [] {
+            guard part.kind.isInTrash else {
+                close(slot, of: part, into: &record)
+                continue
+            }
+            let closing = CloseSeasonOperation(
+                leaderboard: part.number, window: slot.window, season: slot.season.id,
+                entryCount: slot.board?.count ?? 0, content: slot.board?.content ?? .zero)
+            apply(log(closing, into: &record))
+        }
+    }
 }
 
 extension Leaderboard {
     /// Whether its project is above a hard limit on entries or bytes. A snapshot that is due can't be refused.
     fileprivate var exceedsPlan: Bool { account?.admits(entries: 0, storedBytes: 0) == false }
+
+    /// The open seasons of a part that are closed here, except snapshots.
+    func laggingSeasons(of part: Leaderboard) -> [SeasonSlot] {
+        part.seasons.filter { own in
+            !own.isClosed && !own.isDraft && !showsAllTime(own.window)
+                && index(ofSeason: own.season.id, window: own.window).map { seasons[$0].isClosed } == true
+        }
+    }
 }

@@ -1,3 +1,5 @@
+import ShardModel
+
 extension [UInt8] {
     /// Like `withUnsafeBytes`, but keeps the type of the error.
     @inline(__always)
@@ -42,5 +44,13 @@ struct ScratchBytes: ~Copyable {
         if bytes.hasBytes(of: other) { return false }
         resize(to: other.count).copyMemory(from: other)
         return true
+    }
+}
+
+extension UnsafeRawBufferPointer {
+    subscript(slice: Submission.Slice) -> UnsafeRawBufferPointer {
+        slice.isEmpty
+            ? UnsafeRawBufferPointer(start: nil, count: 0)
+            : UnsafeRawBufferPointer(rebasing: self[Int(slice.offset)..<Int(slice.offset) + Int(slice.count)])
     }
 }

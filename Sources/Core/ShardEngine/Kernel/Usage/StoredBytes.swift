@@ -77,6 +77,11 @@ extension Leaderboard {
         }
         return size
     }
+
+    /// The entries that count as the project's.
+    var countedRows: Int {
+        seasons.reduce(allTime.count) { $0 + ($1.isDraft ? 0 : $1.isClosed ? $1.entryCount : $1.board?.count ?? 0) }
+    }
 }
 
 extension LeaderboardSize {

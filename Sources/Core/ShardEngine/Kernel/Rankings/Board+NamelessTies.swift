@@ -1,5 +1,6 @@
 import Leaderboards
 import RankTrees
+import ShardModel
 
 // The tie rule `member` orders equal scores by name, and the rows of erased members have none. Strikes and replays insert
 // entries among them.
@@ -37,5 +38,16 @@ extension Board {
 
     private func indices(of key: UInt64) -> Range<Int> {
         ranking.forest.count(below: key, in: 0)..<ranking.forest.count(upTo: key, in: 0)
+    }
+
+    /// Hides the row of an erased member, and removes its metadata.
+    func keepPlace(at slot: UInt32) {
+        setHidden(true, member(of: slot))
+        hasNamelessTies = rules.tie == .member
+        guard metadata[slot] != nil else { return }
+        content -= hash(of: slot)
+        touch(slot)
+        setMetadata(nil, of: slot)
+        content += hash(of: slot)
     }
 }

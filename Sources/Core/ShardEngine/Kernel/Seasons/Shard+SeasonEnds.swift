@@ -1,0 +1,45 @@
+import Leaderboards
+import ShardModel
+
+extension Shard {
+    /// What `setEnd` logs.
+    func byteCount(toSetEndOf name: SeasonName, in whole: Leaderboard, _ record: inout RecordBuilder) -> Int {
+        let operation = EndSeasonOperation(
+            leaderboard: nextNumber, window: name.window, season: name.id, end: .never, closesAt: .never)
+        let count = partNumbers(of: whole).count {
+            let part = residentLeaderboard($0)
+            if part.isResting { return part.seasonSlots.contains { $0.name == name } }
+            return part.index(ofSeason: name.id, window: name.window) != nil
+        }
+        return (1 + count) * record.measure(operation)
+    }
+
+    /// Changes the end of an open season, also in the parts and the draft.
+    func setEnd(
+        _ end: Timestamp, ofSeason id: String, of window: WindowDefinition, in leaderboard: Leaderboard,
+        into record: inout RecordBuilder
+    ) {
+        for number in [leaderboard.number] + partNumbers(of: leaderboard) {
+            let board = residentLeaderboard(number)
+            guard let index = board.index(ofSeason: id, window: window.name), !board.seasons[index].isClosed else {
+                continue
+            }
+            let operation = EndSeasonOperation(
+                leaderboard: number, window: window.name, season: id, end: end,
+                closesAt: end.advanced(by: window.grace))
+            _ = apply(log(operation, into: &record))
+        }
+    }
+
+    /// False if there is no such open season.
+    func apply(_ operation: EndSeasonOperation) -> Bool {
+        let leaderboard = residentLeaderboard(operation.leaderboard)
+        guard let index = leaderboard.index(ofSeason: operation.season, window: operation.window),
+            !leaderboard.seasons[index].isClosed
+        else { return false }
+        leaderboard.endSeason(at: index, operation.end, closesAt: operation.closesAt)
+        changed(leaderboard)
+        leaderboard.enlist()
+        return true
+    }
+}

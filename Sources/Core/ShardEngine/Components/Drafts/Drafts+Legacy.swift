@@ -68,4 +68,12 @@ extension Leaderboard {
             setClosing(window?.closing(of: slot.season)?.advanced(by: grace) ?? .never, at: index)
         }
     }
+
+    /// Notes belong to the name: a reward stays claimed when a draft is adopted.
+    func takeNotes(of other: Leaderboard) {
+        changeNotes { own in other.changeNotes { swap(&own, &$0) } }
+        for leaderboard in [self, other] { leaderboard.findNextSettling() }
+        other.indexReviews()
+        adoptReviews()
+    }
 }

@@ -60,11 +60,16 @@ extension Leaderboard {
         }
         return Commitments.PaidSeason(
             name: slot.name, end: slot.season.end ?? .never, content: slot.content,
-            rewardsChecksum: checksum(of: rewards), claimsChecksum: sum, result: self[slot.note.result])
+            rewardsChecksum: checksum(of: rewards), claimsChecksum: sum,
+            encodedResult: members.notes[slot.note.result.bytes])
     }
 }
 
 extension SeasonNote {
     /// The prefixes of all claims and of all upgrades.
     var claimPrefixes: [[UInt8]] { [claim(of: []).bytes, upgrades(of: []).bytes].map { Array($0.dropLast()) } }
+}
+
+extension Commitments.PaidSeason {
+    var result: StoredResult? { encodedResult.map { Note.value(validated: $0) } }
 }

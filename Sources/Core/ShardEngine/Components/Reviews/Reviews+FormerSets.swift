@@ -25,7 +25,7 @@ extension Reviews {
         guard let leaderboard = shard.inMemory(key), !leaderboard.isPlainSet else { return }
         for player in shard.adoptions.playerCases(under: key) {
             for review in player.reviews { log(.store, review, in: leaderboard, &record) }
-            shard.updateHiding(of: player.user, isBanned: player.isBanned ? true : nil, in: leaderboard, &record)
+            updateHiding(of: player.user, isBanned: player.isBanned ? true : nil, in: leaderboard, &record)
             if player != player.onlyBan { shard.adoptions.carryOut(.moderate(key, player.onlyBan), into: &record) }
         }
     }

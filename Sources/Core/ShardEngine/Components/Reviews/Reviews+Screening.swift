@@ -118,7 +118,7 @@ extension Reviews {
             (review.reference, review.levels) = (finding.reference, finding.levels)
             add(review, after: earlier, in: leaderboard, &record)
         }
-        if record.operationCount > count { shard.updateHiding(of: user, in: leaderboard, &record) }
+        if record.operationCount > count { updateHiding(of: user, in: leaderboard, &record) }
     }
 
     /// - Parameter earlier: the player's reviews for the same kind of rule

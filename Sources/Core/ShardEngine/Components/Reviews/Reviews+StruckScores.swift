@@ -22,7 +22,7 @@ extension Reviews {
         }
         let remaining = scores.filter { $0.removedAt != Timestamp(milliseconds: .min) }
         for review in own { addSuccessor(of: review, among: remaining, in: leaderboard, &record) }
-        shard.updateHiding(of: user, in: leaderboard, &record)
+        updateHiding(of: user, in: leaderboard, &record)
     }
 
     private func addSuccessor(

@@ -1,5 +1,4 @@
 package import Leaderboards
-import RankTrees
 package import ShardModel
 
 /// Rules and reviews, as moderators read and change them.
@@ -72,7 +71,7 @@ package struct Reviews {
             try shard.requireRoom(toHide: 1, in: leaderboard)
         }
         log(.store, review, in: leaderboard, &record)
-        shard.updateHiding(of: review.user, in: leaderboard, &record)
+        updateHiding(of: review.user, in: leaderboard, &record)
         if review.rule.kind == .pace, let pace = members.reviews?.checker?.pace {
             if let member = members.find(review.user) { pace.reset(member) }
             pace.reset(newcomer: review.user)
@@ -92,7 +91,7 @@ package struct Reviews {
             review.isLifted = review.hides && leaderboard.localMarks(of: review.user) == 0
             log(.store, review, in: leaderboard, &record)
             // These reviews hid their players with an ordinary ban.
-            if review.hides { shard.updateHiding(of: review.user, isBanned: false, in: leaderboard, &record) }
+            if review.hides { updateHiding(of: review.user, isBanned: false, in: leaderboard, &record) }
         }
     }
 
@@ -141,6 +140,32 @@ package struct Reviews {
 
     func dropIdleCheckers(at now: Timestamp) {
         state.evictedCheckers = state.evictedCheckers.filter { $0.value.pace?.hasScores(at: now) == true }
+    }
+
+    /// Makes a player's marks agree with their reviews, in a leaderboard and its parts.
+    ///
+    /// - Parameter isBanned: nil to leave the moderator's ban as it is
+    func updateHiding(
+        of user: [UInt8], isBanned: Bool? = nil, in leaderboard: Leaderboard, _ record: inout RecordBuilder
+    ) {
+        let marks = leaderboard.marks(of: user, isBanned: isBanned)
+        // Most reviews hide nobody, and the rest takes as long as there are seasons and parts.
+        if marks == leaderboard.localMarks(of: user) { return }
+        let leaders = shard.leaders(of: leaderboard, watching: user)
+        // `missingForRules` loads them. Even without that, `submitToParts` hides the score itself.
+        let hasParts = !leaderboard.form.definition.runDimensions.isEmpty && shard.missingParts(of: leaderboard).isEmpty
+        // Each part is asked for the player.
+        if hasParts { record.work += shard.partNumbers(of: leaderboard).count / 32 }
+        // So is each crowded season, twice.
+        if let seasons = leaderboard.seasonsByMember {
+            record.work += seasons.crowded.count / 16 + (leaders?.rankings.count ?? 0)
+        }
+        let parts = hasParts ? shard.partNumbers(of: leaderboard).map(shard.residentLeaderboard) : []
+        let levels = shard.leaders(among: parts, having: user)
+        record.work += levels.count
+        shard.setMarks(marks, of: user, on: leaderboard, includingParts: hasParts, into: &record)
+        shard.announceLeaders(since: leaders, into: &record)
+        for leaders in levels { shard.announceLeaders(since: leaders, into: &record) }
     }
 }
 

@@ -1,5 +1,4 @@
 package import Leaderboards
-import RankTrees
 import ShardModel
 
 /// One project in a shard of a backup, from which the client of a partial restore packs parcels.
@@ -276,19 +275,5 @@ package struct RestoreSource {
 extension Leaderboard {
     fileprivate func move(toProject project: String) {
         rename(to: LeaderboardKey(project: project, id: key.id), createdAt: createdAt)
-    }
-
-    /// Searches the members, and the keys of notes: a player who was removed may still have claims or reviews.
-    func names(where isWanted: (UnsafeRawBufferPointer) -> Bool) -> [[UInt8]] {
-        var names: [[UInt8]] = []
-        let members = members
-        for slot in 0..<UInt32(members.table.slotCapacity) where members.table.contains(slot) {
-            members.table.withName(of: slot) { if isWanted($0) { names.append(Array($0)) } }
-        }
-        members.notes.forEach(from: []) { key, _ in
-            if let name = Note.player(inKey: key), isWanted(name) { names.append(Array(name)) }
-            return true
-        }
-        return names
     }
 }

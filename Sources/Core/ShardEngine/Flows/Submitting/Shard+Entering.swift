@@ -65,24 +65,6 @@ extension Shard {
         }
     }
 
-    /// Opens the seasons that a score belongs to, unless the score will be refused.
-    private func openSeasons(
-        for operation: SubmissionOperation, _ leaderboard: Leaderboard, into record: inout RecordBuilder
-    ) throws(Refusal) {
-        var missing: [(window: WindowDefinition, season: Season)] = []
-        let now = leaderboard.time(at: record.time)
-        for window in leaderboard.definition.windows where operation.lateSeason(of: window.name) == nil {
-            if let season = try seasonToOpen(of: window, at: operation.at, in: leaderboard, now: now) {
-                if !operation.hasPassedTrial { try requireRoom(toOpen: season, of: window, in: leaderboard, now: now) }
-                missing.append((window, season))
-            }
-        }
-        if missing.isEmpty { return }
-        do { try leaderboard.check(operation) } catch { throw .score(error) }
-        record.work += missing.count * RecordBuilder.Work.newSeason
-        for (window, season) in missing { open(season, of: window, in: leaderboard, into: &record) }
-    }
-
     /// Applies a submission, live or replayed. Writes what follows it in its record, to log or to compare that.
     ///
     /// Nothing changes if it throws.

@@ -18,68 +18,6 @@ package enum MissingPiece: Hashable, Sendable {
 }
 
 extension Shard {
-    /// The pieces to load for a batch of submissions.
-    package func missing(for batch: SubmissionBatch, from first: Int = 0, project: String) -> [MissingPiece] {
-        missing(for: batch, among: first..<batch.count, project: project)
-    }
-
-    /// Not generic, because other modules couldn't specialise it.
-    package func missing(for batch: SubmissionBatch, at indices: [Int], project: String) -> [MissingPiece] {
-        missing(for: batch, among: indices, project: project)
-    }
-
-    private func missing(for batch: SubmissionBatch, among indices: some Collection<Int>, project: String)
-        -> [MissingPiece]
-    {
-        let stored = hasStored ? missingLeaderboards(for: batch, at: indices, project: project) : []
-        let missing =
-            stored.isEmpty && mayHaveNotes ? missingByNotes(for: batch, at: indices, project: project) : stored
-        return missing.isEmpty && idempotencyKeys.archive.isInUse
-            ? idempotencyKeys.missingRequests(for: batch, at: indices, project: project) : missing
-    }
-
-    private func missingByNotes(for batch: SubmissionBatch, at indices: some Sequence<Int>, project: String)
-        -> [MissingPiece]
-    {
-        batch.bytes.withUnsafeBytes { bytes in
-            for index in indices {
-                let submission = batch.submissions[index]
-                guard let leaderboard = try? target(bytes[submission.leaderboard], project: project, at: time),
-                    leaderboard.hasNotes
-                else { continue }
-                if hasStored, case let parts = reviews.missingForRules(of: leaderboard), !parts.isEmpty { return parts }
-                let user = bytes[submission.user]
-                if leaderboard.isHeld(user) { return [.hold(leaderboard: leaderboard.number, user: Array(user))] }
-                if let season = leaderboard.missingLastSeason(of: user) { return [season] }
-            }
-            return []
-        }
-    }
-
-    private func missingLeaderboards(for batch: SubmissionBatch, at indices: some Sequence<Int>, project: String)
-        -> [MissingPiece]
-    {
-        var (missing, seen) = ([MissingPiece](), Set<MissingPiece>())
-        var last = Submission.Slice.absent
-        var crowded = Set<UInt32>()
-        for index in indices {
-            let slice = batch.submissions[index].leaderboard
-            let attributes = batch.submissions[index].attributes
-            let known = batch.bytes.withUnsafeBytes { recent.find($0[slice], project: project) }
-            if let known, !known.form.hasParts { continue }
-            if !attributes.isEmpty {
-                let key = LeaderboardKey(project: project, id: batch.string(slice))
-                let parts = missingParts(of: key, for: Array(batch.text(attributes)), &crowded)
-                for piece in parts where seen.insert(piece).inserted { missing.append(piece) }
-            }
-            if slice == last { continue }
-            last = slice
-            let key = LeaderboardKey(project: project, id: batch.string(slice))
-            if let piece = missingWhole(key), seen.insert(piece).inserted { missing.append(piece) }
-        }
-        return missing
-    }
-
     func missingWhole(_ key: LeaderboardKey) -> MissingPiece? { numbers[key].flatMap(missing(numbered:)) }
 
     func missing(numbered number: UInt32) -> MissingPiece? {
@@ -97,17 +35,6 @@ extension Shard {
             return []
         }
         return withParts ? missingParts(of: leaderboard) : reviews.missingForRules(of: leaderboard)
-    }
-
-    /// - Parameter crowded: the leaderboards whose parts have all been listed
-    private func missingParts(of key: LeaderboardKey, for attributes: [UInt8], _ crowded: inout Set<UInt32>)
-        -> [MissingPiece]
-    {
-        guard let leaderboard = inMemory(key), !leaderboard.definition.runDimensions.isEmpty else { return [] }
-        if attributes.withUnsafeBytes({ dimensionValues.isCrowded(leaderboard, for: $0) }) {
-            return crowded.insert(leaderboard.number).inserted ? missingParts(of: leaderboard) : []
-        }
-        return attributes.withUnsafeBytes { missingParts(of: leaderboard, for: $0) }
     }
 
     /// The pieces to load for a query.

@@ -1,6 +1,6 @@
-import ShardModel
 import Leaderboards
 import RankTrees
+import ShardModel
 
 extension Leaderboard {
     /// Removes a member from every open board. Returns false if it was in none.
@@ -51,6 +51,20 @@ extension Leaderboard {
             if let board = slot.board, board.remove(member) { wasThere = true }
         }
         return wasThere
+    }
+
+    /// Searches the members, and the keys of notes: a player who was removed may still have claims or reviews.
+    func names(where isWanted: (UnsafeRawBufferPointer) -> Bool) -> [[UInt8]] {
+        var names: [[UInt8]] = []
+        let members = members
+        for slot in 0..<UInt32(members.table.slotCapacity) where members.table.contains(slot) {
+            members.table.withName(of: slot) { if isWanted($0) { names.append(Array($0)) } }
+        }
+        members.notes.forEach(from: []) { key, _ in
+            if let name = Note.player(inKey: key), isWanted(name) { names.append(Array(name)) }
+            return true
+        }
+        return names
     }
 }
 

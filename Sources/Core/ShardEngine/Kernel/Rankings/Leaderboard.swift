@@ -158,14 +158,6 @@ final class Leaderboard {
         var content: ContentHash
     }
 
-    var description: LeaderboardDescription {
-        let cover = overlay?.cover()
-        defer { cover?.lift() }
-        return LeaderboardDescription(
-            key: key, definition: definition, createdAt: createdAt, updatedAt: updatedAt,
-            entryCount: allTime.visibleCount)
-    }
-
     func isExpired(at now: Timestamp) -> Bool { deadline.map { $0 <= now } ?? false }
 
     func restore(_ seasons: [SeasonSlot], isOrderedByTime: Bool) {

@@ -1,79 +1,10 @@
 package import Leaderboards
 import RankTrees
-package import ShardModel
+import ShardModel
 
 // Queries change nothing except the time of last use. Precondition: the pieces returned by `missing(for:_:now:)` are
 // loaded.
 extension Shard {
-    package func describe(_ key: LeaderboardKey, now: Timestamp) throws(Refusal) -> LeaderboardDescription {
-        try resident(key, at: max(now, time)).description
-    }
-
-    /// A section of a ranking, in order.
-    ///
-    /// - Parameter viewer: a user who sees themselves even if others don't
-    package func page(
-        _ key: LeaderboardKey, _ selector: BoardSelector, _ request: PageRequest, seenBy viewer: [UInt8]? = nil,
-        metadata: Bool, now: Timestamp
-    ) throws(Refusal) -> Page {
-        var page = Page()
-        try fill(&page, key, selector, request, seenBy: viewer, metadata: metadata, now: now)
-        return page
-    }
-
-    /// Like `page`, but overwrites an earlier page, whose rows it reuses.
-    package func fill(
-        _ page: inout Page, _ key: LeaderboardKey, _ selector: BoardSelector, _ request: PageRequest,
-        seenBy viewer: [UInt8]? = nil, metadata: Bool, now: Timestamp
-    ) throws(Refusal) {
-        let leaderboard = try use(key, now: now)
-        let cover = leaderboard.overlay?.cover()
-        defer { cover?.lift() }
-        var view = try view(of: leaderboard, selector, now: now)
-        let range: Range<Int>
-        switch request {
-        case .from(let offset, let limit):
-            if let viewer, !isReadByPlayer { view.show(viewer) }
-            let start = min(max(offset, 0), view.total)
-            range = start..<min(start + limit, view.total)
-        case .around(let user, let radius):
-            guard let slot = view.slot(of: user), let index = view.index(of: slot),
-                !(isReadByPlayer && view.isHidden(slot))
-            else {
-                throw .unknownUser
-            }
-            view.show(user)
-            range = max(0, index - radius)..<min(view.total, index + radius + 1)
-        }
-        (page.offset, page.total) = (range.lowerBound, view.total)
-        (page.season, page.nextReset) = (view.season?.id, view.season?.end)
-        page.columns = leaderboard.form.columnNames
-        let hasTestClock = leaderboard.form.definition.clockOffsetMilliseconds != 0
-        page.isOverByTestClock = hasTestClock ? isOverByTestClock(view.season, of: key, now: now) : nil
-        view.fill(&page.entries, range, metadata: metadata)
-        guard let column = view.standingsColumn else { return leaderboard.addDisplay(to: &page.entries) }
-        page.columns = [column, "levels"]
-    }
-
-    /// The entries of some users; nil for users without one, and for hidden ones.
-    package func entries(
-        _ key: LeaderboardKey, _ selector: BoardSelector, users: [[UInt8]], metadata: Bool, now: Timestamp
-    ) throws(Refusal) -> (entries: [Entry?], total: Int, season: Season?) {
-        let leaderboard = try use(key, now: now)
-        let cover = leaderboard.overlay?.cover()
-        defer { cover?.lift() }
-        let view = try view(of: leaderboard, selector, now: now)
-        let entries = users.map { user -> Entry? in
-            guard let slot = view.slot(of: user), let board = view.board, !view.isHidden(slot) else { return nil }
-            var entry = BoardView.entry(
-                slot, rank: view.ranking(in: board).rank(of: slot, in: board), metadata, in: board)
-            if view.isDueSnapshot { entry.reduceToSnapshot() }
-            if board.totals == nil { entry.display = leaderboard.form.definition.display(of: entry.score) }
-            return entry
-        }
-        return (entries, view.total, view.season)
-    }
-
     func view(
         of whole: Leaderboard, _ selector: BoardSelector, now: Timestamp
     ) throws(Refusal) -> BoardView {

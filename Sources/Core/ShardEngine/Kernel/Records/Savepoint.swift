@@ -1,6 +1,5 @@
-package import Leaderboards
+import Leaderboards
 import RankTrees
-import ShardModel
 
 /// What is needed to roll back one project's changes of plain sets and values, within one step
 /// (docs/internals/transactions.md).
@@ -18,7 +17,7 @@ final class Savepoint {
     /// What can't be undone, and therefore waits until the changes are kept.
     var deferred: [() -> Void] = []
 
-    fileprivate init(of account: UsageAccount, in shard: Shard) {
+    init(of account: UsageAccount, in shard: Shard) {
         self.shard = shard
         let (counters, time, isDirty) = (account.counters, shard.time, shard.isDirty)
         let (watches, retiredCount) = (shard.values.watches, shard.checkpoints.pendingRetirements.count)
@@ -29,12 +28,12 @@ final class Savepoint {
         }
     }
 
-    fileprivate func rollBack() {
+    func rollBack() {
         for inverse in inverses.reversed() { inverse() }
         for reset in resets.reversed() { reset() }
     }
 
-    fileprivate func include(_ inner: Savepoint) {
+    func include(_ inner: Savepoint) {
         inverses += inner.inverses
         resets += inner.resets
         deferred += inner.deferred
@@ -130,36 +129,6 @@ private struct SavedEntry {
 }
 
 extension Shard {
-    /// False for a leaderboard with a definition.
-    package func canRollBack(_ key: LeaderboardKey, at now: Timestamp) -> Bool {
-        sortedSet(key, at: now)?.isPlain ?? true
-    }
-
-    /// Runs `body`, and rolls back its changes unless it returns true. Calls can be nested.
-    ///
-    /// Precondition: `body` changes only keys of the project that `canRollBack`, and not by direct commands.
-    package func withSavepoint(of project: String, _ record: inout RecordBuilder, _ body: (inout RecordBuilder) -> Bool)
-    {
-        let (outer, own) = (savepoint, Savepoint(of: account(of: project), in: self))
-        let (byteCount, operationCount, cause, start) = (record.byteCount, record.operationCount, record.cause, time)
-        adoptions.beginChange()
-        defer { adoptions.endChange(into: &record) }
-        savepoint = own
-        let isKept = body(&record)
-        savepoint = nil
-        defer { savepoint = outer }
-        if !isKept {
-            own.rollBack()
-            record.writer.truncate(to: byteCount)
-            (record.operationCount, record.cause, record.namedSet) = (operationCount, cause, 0)
-        } else if let outer {
-            outer.include(own)
-        } else {
-            advanceTime(to: exchange(&time, with: start))
-            for action in own.deferred { action() }
-        }
-    }
-
     /// The inverse of `applyDeletion`.
     fileprivate func reinstate(_ set: Leaderboard) {
         register(set)

@@ -77,72 +77,6 @@ extension Shard {
         }
     }
 
-    /// The season of `window` at `at`, if it has to be opened. Late scores for a closed season still count elsewhere;
-    /// only older record formats refuse them.
-    func seasonToOpen(
-        of window: WindowDefinition, at: Timestamp, in leaderboard: Leaderboard, now: Timestamp
-    ) throws(Refusal) -> Season? {
-        if window.snapshotsKept != nil {
-            // Of the past, nothing is known any more, and a very large ranking would take too long to copy.
-            guard leaderboard.index(ofSeasonAt: now, window: window.name) == nil,
-                leaderboard.allTime.count <= LeaderboardDescription.snapshotEntryCountMax, !leaderboard.exceedsPlan
-            else { return nil }
-            return leaderboard.season(of: window, at: now)
-        }
-        if let index = leaderboard.index(ofSeasonAt: at, window: window.name) {
-            let slot = leaderboard.seasons[index]
-            if slot.isClosed, !leaderboard.isOrderedByTime {
-                throw .seasonClosed(window: window.name, season: slot.season.id)
-            }
-            return nil
-        }
-        // Outside the dates of a fixed window, and in a season that isn't kept, the score counts only elsewhere.
-        guard let season = leaderboard.season(of: window, at: at),
-            !leaderboard.isTooOld(season, of: window.name)
-        else {
-            return nil
-        }
-        // A dropped season has lost its claims, so it must not get a second result, even if `grace` has grown.
-        if let dropped = leaderboard[Note.lastDropped(of: window.name)], at < dropped.at,
-            !window.isFinal(season, at: now)
-        {
-            return nil
-        }
-        return season
-    }
-
-    /// Only backfills are limited, so that they never keep the running season from opening.
-    ///
-    /// - Parameter others: how many more of the window's seasons the command opens
-    func requireRoom(
-        toOpen season: Season, of window: WindowDefinition, besides others: Int = 0, in leaderboard: Leaderboard,
-        now: Timestamp
-    ) throws(Refusal) {
-        if window.isFinal(season, at: now),
-            leaderboard.openSeasonCount(of: window.name) + others >= settings.openSeasonCountMax
-        {
-            throw .limitReached(what: "open seasons of a window", limit: settings.openSeasonCountMax)
-        }
-    }
-
-    func open(
-        _ season: Season, of window: WindowDefinition, in leaderboard: Leaderboard, into record: inout RecordBuilder
-    ) {
-        var closesAt = window.closing(of: season) ?? .never
-        let now = leaderboard.time(at: record.time)
-        let isFinal = window.isFinal(season, at: now)
-        if isFinal { closesAt = now.advanced(by: settings.backfillGrace) }
-        let operation = OpenSeasonOperation(
-            leaderboard: leaderboard.number, window: window.name, season: season.id, start: season.start,
-            end: season.end ?? .never, closesAt: closesAt, isBackfill: isFinal && !leaderboard.kind.isPart)
-        let name = SeasonName(window: window.name, id: season.id).encoded
-        let outer = setCause(EventCause(.opening, in: leaderboard, number: closesAt.milliseconds, name: name), &record)
-        apply(log(operation, into: &record))
-        setCause(outer, &record)
-        dimensionValues.startCounting(in: leaderboard, into: &record)
-        groups.lockGroups(afterOpening: season, of: window.name, in: leaderboard, into: &record)
-    }
-
     func apply(_ operation: OpenSeasonOperation) {
         let leaderboard = residentLeaderboard(operation.leaderboard)
         leaderboard.openSeason(operation)
@@ -188,7 +122,7 @@ extension Shard {
 
 extension Leaderboard {
     /// Whether its project is above a hard limit on entries or bytes. A snapshot that is due can't be refused.
-    fileprivate var exceedsPlan: Bool { account?.admits(entries: 0, storedBytes: 0) == false }
+    var exceedsPlan: Bool { account?.admits(entries: 0, storedBytes: 0) == false }
 
     /// The open seasons of a part that are closed here, except snapshots.
     func laggingSeasons(of part: Leaderboard) -> [SeasonSlot] {

@@ -1,4 +1,3 @@
-import Leaderboards
 import ShardModel
 
 extension Commitments: FieldCoded {
@@ -14,7 +13,12 @@ extension Commitments.Strike: FieldCoded {
 
 extension Commitments.PaidSeason: FieldCoded {
     static let layout = Layout(
-        Self.init, .value(\.name), .time(\.end), .value(\.content), .fixed(\.rewardsChecksum), .fixed(\.claimsChecksum),
+        { (name, end, content, rewards, claims, result: StoredResult?) in
+            Self(
+                name: name, end: end, content: content, rewardsChecksum: rewards, claimsChecksum: claims,
+                encodedResult: result?.encoded)
+        },
+        .value(\.name), .time(\.end), .value(\.content), .fixed(\.rewardsChecksum), .fixed(\.claimsChecksum),
         .optional(\.result))
 }
 

@@ -1,0 +1,55 @@
+import Leaderboards
+import ShardModel
+
+extension Reconciliation {
+    convenience init(_ whole: Leaderboard, in shard: Shard, with survey: RestoreSurvey) throws(ByteReader.Problem) {
+        var copies: [Copy] = []
+        for commitments in survey.commitments ?? [] {
+            var notes = Notes()
+            for field in survey.notes[commitments.deletedAt] ?? [] {
+                try Note.validate(field.value, forKey: field.name)
+                notes[field.name] = field.value
+            }
+            copies.append(Copy(commitments: commitments, notes: commitments.bannedNames == nil ? nil : notes))
+        }
+        self.init(whole, in: shard, copies: copies, projectBans: survey.projectBans)
+    }
+
+    /// Returns the warnings.
+    func run(repeating erasures: [ErasureList.Erasure], _ record: inout RecordBuilder) -> [String] {
+        erased = erasures.map(\.user)
+        followTestClock(&record)
+        shard.broadcast(.partialRestore(self), into: &record)
+        let banned = copies.map { Set($0.commitments.banned) }
+        let traces = Set(banned.joined()).union(projectBans.map { IDHash(of: $0) })
+        for erasure in erasures where !whole.members.isPseudonym(erasure.user) {
+            // A banned player keeps no place, and the erasure ends the ban.
+            if erasure.wasBanned || whole.members.hasForfeited(erasure.user, accordingTo: traces) {
+                ban(erasure.user, &record)
+            }
+            PlayerErasure(of: erasure.user, from: whole, erasure.kind, in: shard, &record).run(&record)
+        }
+        // These aren't members, but bans still apply to them.
+        let absent = erasures.filter { $0.kind != .complete }.map(\.user) + whole.members.pseudonyms
+        for (copy, hashes) in zip(copies, banned) {
+            let names =
+                copy.commitments.bannedNames
+                ?? players(among: copy.commitments.banned) + absent.filter { hashes.contains(IDHash(of: $0)) }
+            for user in names { ban(user, &record) }
+        }
+        for change in exchange(&afterErasures, with: []) { change(&record) }
+        return warnings
+    }
+
+    /// A test clock never goes back.
+    private func followTestClock(_ record: inout RecordBuilder) {
+        guard let offset = ownCopies.first?.commitments.clockOffsetMilliseconds,
+            offset > whole.form.definition.clockOffsetMilliseconds
+        else { return }
+        for leaderboard in wholeAndParts {
+            var definition = leaderboard.definition
+            definition.clockOffsetMilliseconds = offset
+            shard.redefine(leaderboard, definition, into: &record)
+        }
+    }
+}

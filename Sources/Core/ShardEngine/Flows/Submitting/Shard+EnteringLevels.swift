@@ -1,0 +1,137 @@
+import Leaderboards
+import RankTrees
+import ShardModel
+
+// A score enters its levels after their leaderboard.
+
+extension Shard {
+    /// Enters a run into its parts, after the whole leaderboard has accepted it.
+    ///
+    /// Precondition: `requireParts` didn't throw.
+    func submitToParts(
+        _ operation: SubmissionOperation, of whole: Leaderboard, addingTo overall: inout SubmissionOutcome,
+        into record: inout RecordBuilder
+    ) throws(Refusal) {
+        var outcome = SubmissionOutcome(status: .unchanged)
+        for part in whole.parts(of: operation.attributes) {
+            let leaderboard = try resident(part, of: whole, into: &record)
+            record.work += RecordBuilder.Work.score(inPartWithWindows: whole.definition.windows.count)
+            try takeDueSnapshots(of: leaderboard, into: &record)
+            matchSeasons(of: leaderboard, to: whole, at: operation.at, into: &record)
+            var copy = operation
+            copy.leaderboard = leaderboard.number
+            copy.version = leaderboard.definition.version
+            copy.attributes = UnsafeRawBufferPointer(start: nil, count: 0)
+            copy.requestKey = UnsafeRawBufferPointer(start: nil, count: 0)
+            copy.hasLevelEvents = true
+            // First, so that the outcome and its events know that the player is hidden.
+            if let member = whole.members.table.find(operation.user), whole.members.isHiddenHere(member) {
+                copyMarks(whole.members.localMarks(of: member), of: operation.user, to: leaderboard, into: &record)
+            }
+            try enter(copy, into: leaderboard, outcome: &outcome, &record)
+            if outcome.changesLead { announceLeaders(after: outcome, of: copy.user, in: leaderboard, &record) }
+            // A part lacks the closed seasons in which it had no run.
+            if outcome.windows.count < overall.windows.count {
+                let own = outcome.windows
+                outcome.windows = overall.windows.compactMap { season in
+                    own.first { $0.window == season.window } ?? (season.isLate ? season : nil)
+                }
+            }
+            overall.levels.append(LevelOutcome(dimension: part.dimension, value: part.value, outcome: outcome))
+        }
+    }
+
+    /// Refuses a run that would make too many parts, or that a part can't take.
+    func requireParts(for operation: SubmissionOperation, of whole: Leaderboard) throws(Refusal) {
+        for part in whole.parts(of: operation.attributes) {
+            if let number = number(of: part, in: whole) {
+                do { try residentLeaderboard(number).check(operation) } catch { throw .score(error) }
+                continue
+            }
+            // Its part would pass for a scratch key, and be placed apart from the whole.
+            if part.value.utf8.reversed().starts(with: LeaderboardKey.valueStoreID.utf8.reversed()) {
+                throw .invalid(
+                    "dimensions.\(part.dimension)", "invalid_value", "The value ends with reserved characters.")
+            }
+            // A Redis client has created a plain set with the part's key.
+            if numbers[part.key] != nil { throw .leaderboardExists }
+            try requireRoom(toCreate: part, of: whole)
+        }
+    }
+
+    /// - Parameter others: the other parts that the command creates
+    func requireRoom(toCreate part: LeaderboardPart, of whole: Leaderboard, besides others: [LeaderboardPart] = [])
+        throws(Refusal)
+    {
+        let count = whole.levelCount(besides: part)
+        if count + others.count(where: { $0.dimension == part.dimension }) >= settings.partCountMax {
+            if dimensionValues.mayFreeParts(of: whole) { throw .objection(.busy) }
+            throw .limitReached(what: "values of dimension \(part.dimension)", limit: settings.partCountMax)
+        }
+        try requireRoomForLeaderboard(in: whole.key.project, besides: others.count)
+    }
+
+    /// Seals the seasons at `instant` that are due, before a run is entered.
+    ///
+    /// Otherwise the whole might still count the run, and a part not: if the whole was on disk when the season ended,
+    /// the part may have been sealed first.
+    func closeDueSeasons(of whole: Leaderboard, at instant: Timestamp, into record: inout RecordBuilder) throws(Refusal)
+    {
+        guard let next = whole.nextClosing, next <= whole.time(at: record.time) else { return }
+        for window in whole.definition.windows {
+            guard let index = whole.index(ofSeasonAt: instant, window: window.name) else { continue }
+            let slot = whole.seasons[index]
+            guard !slot.isClosed, slot.closesAt <= whole.time(at: record.time) else { continue }
+            try record.requireRoomForClosing()
+            if mayClose(slot, of: whole, into: &record) { close(slot, of: whole, into: &record) }
+        }
+    }
+
+    /// The leaderboard of a part. Creates it if necessary, and updates its windows to those of the whole.
+    private func resident(
+        _ part: LeaderboardPart, of whole: Leaderboard, into record: inout RecordBuilder
+    ) throws(Refusal) -> Leaderboard {
+        guard let number = numbers[part.key] else {
+            record.work += RecordBuilder.Work.newPart
+            return define(part.key, whole.definition.definitionOfPart(version: 1), seed: whole.seed, into: &record)
+        }
+        let leaderboard = residentLeaderboard(number)
+        let current = leaderboard.definition
+        let wanted = whole.definition.definitionOfPart(version: current.version)
+        if current == wanted { return leaderboard }
+        // An operation can't change a window. If one was replaced by another with the same name, the old one is removed
+        // first.
+        if (try? checkUnchanged(current, wanted)) == nil {
+            var withoutWindows = wanted
+            withoutWindows.windows = []
+            redefine(leaderboard, withoutWindows, into: &record)
+        }
+        redefine(leaderboard, wanted, into: &record)
+        return leaderboard
+    }
+
+    /// Opens or closes the part's seasons at `instant`, so that they match those of the whole.
+    private func matchSeasons(
+        of part: Leaderboard, to whole: Leaderboard, at instant: Timestamp, into record: inout RecordBuilder
+    ) {
+        if !part.isOrderedByTime { orderByTime(part, into: &record) }
+        for window in whole.definition.windows {
+            // A run counts for the next snapshot, whatever its date.
+            let instant = window.snapshotsKept == nil ? instant : whole.time(at: record.time)
+            guard let index = whole.index(ofSeasonAt: instant, window: window.name) else { continue }
+            let slot = whole.seasons[index]
+            let own = part.index(ofSeasonAt: instant, window: window.name).map { part.seasons[$0] }
+            if slot.isClosed {
+                // The part was on disk when the whole was sealed.
+                if let own, !own.isClosed { close(own, of: part, into: &record) }
+            } else if own == nil {
+                let operation = OpenSeasonOperation(
+                    leaderboard: part.number, window: window.name, season: slot.season.id, start: slot.season.start,
+                    end: slot.season.end ?? .never, closesAt: slot.closesAt)
+                record.work += RecordBuilder.Work.newSeason
+                apply(log(operation, into: &record))
+                dimensionValues.startCounting(in: part, into: &record)
+            }
+        }
+    }
+}

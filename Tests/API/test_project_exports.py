@@ -160,7 +160,7 @@ class OnOneNode(DataTest):
 
     def test_a_new_kind_of_state_needs_a_decision(self) -> None:
         source = (REPOSITORY / "Sources/Core/ShardEngine/ComponentList.swift").read_text()
-        kinds = set(re.findall(r"(\w+)\.self", source))
+        kinds = set(re.findall(r"(\w+)\.self", source.partition("func timedWork")[0]))
         self.ask("POST", "/v1/leaderboards", {"id": "race"})
         self.node.catch_up("feed")
         self.assertTrue(self.ask("GET", "/v1/events")["events"])

@@ -8,7 +8,7 @@ struct ConformanceTests {
         RunSample(), SortedSetSample(id: "b"), SortedSetSample(id: "b\u{1}\u{1}draft"),
     ]
     static let samples =
-        kernelSamples + Shard.componentTypes.flatMap { ($0 as? any SampledComponent.Type)?.samples ?? [] }
+        kernelSamples + Components.all.flatMap { ($0 as? any SampledComponent.Type)?.samples ?? [] }
 
     /// The pairs that don't follow from a sample's contract. A test fails once they do.
     private func isKnownViolation(_ sample: any StateSample, _ operations: [LifecycleOperation]) -> Bool {
@@ -23,14 +23,14 @@ struct ConformanceTests {
 
     @Test("Every component has a sample")
     func coverage() {
-        for type in Shard.componentTypes {
+        for type in Components.all {
             #expect((type as? any SampledComponent.Type)?.samples.isEmpty == false, "\(type)")
         }
     }
 
     @Test("A component adds stored bytes exactly if its project pays for it")
     func payers() {
-        for type in Shard.componentTypes {
+        for type in Components.all {
             for sample in (type as? any SampledComponent.Type)?.samples ?? [] {
                 let isCharged = if case .storedBytes = sample.contract.payer { true } else { false }
                 #expect(isCharged == [Payer.player, .project].contains(type.payer), "\(type)")
@@ -41,7 +41,7 @@ struct ConformanceTests {
     @Test("No two components have the same letter for their notes")
     func letters() {
         var letters: [Unicode.Scalar] = ["b", "s", "\u{A7}"]
-        for case .notes(let own) in Shard.componentTypes.flatMap({ $0.storage }) { letters += own.map { $0.key } }
+        for case .notes(let own) in Components.all.flatMap({ $0.storage }) { letters += own.map { $0.key } }
         #expect(Set(letters).count == letters.count)
     }
 

@@ -79,3 +79,7 @@ package struct Adoptions {
         if isAdopted(key) { announce(.deleted, of: key, &record) } else { disinherit(key, into: &record) }
     }
 }
+
+extension Shard {
+    package var adoptions: Adoptions { Adoptions(shard: self) }
+}

@@ -186,3 +186,7 @@ extension AtomicSubmissions: ShardComponent {
 
     func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {}
 }
+
+extension Shard {
+    package var atomicSubmissions: AtomicSubmissions { AtomicSubmissions(shard: self) }
+}

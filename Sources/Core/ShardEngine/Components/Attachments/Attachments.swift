@@ -1,5 +1,4 @@
 import Leaderboards
-import RankTrees
 package import ShardModel
 
 extension RecordRoom {
@@ -220,4 +219,8 @@ extension Attachments: ShardComponent {
 
     /// The exported rows have their attachments' sizes, and `attachment(of:toExport:isDraft:)` reads them.
     func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {}
+}
+
+extension Shard {
+    package var attachments: Attachments { Attachments(shard: self) }
 }

@@ -129,3 +129,7 @@ extension Bans: ManifestTable {
 
     func removeAll() { for account in shard.usage.all { account.banned = nil } }
 }
+
+extension Shard {
+    package var bans: Bans { Bans(shard: self) }
+}

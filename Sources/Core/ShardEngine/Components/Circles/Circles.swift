@@ -163,3 +163,7 @@ extension Circles: ShardComponent {
     /// An export asks for a player's circles once, with `all`.
     func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {}
 }
+
+extension Shard {
+    package var circles: Circles { Circles(shard: self) }
+}

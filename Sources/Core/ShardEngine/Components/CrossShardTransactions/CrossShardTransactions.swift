@@ -149,3 +149,7 @@ extension CrossShardTransactions: ShardComponent {
 
     func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {}
 }
+
+extension Shard {
+    package var transactions: CrossShardTransactions { CrossShardTransactions(shard: self) }
+}

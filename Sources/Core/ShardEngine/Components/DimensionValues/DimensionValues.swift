@@ -141,3 +141,7 @@ extension DimensionValues: ShardComponent {
     /// A player's values are exported with their entries.
     func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {}
 }
+
+extension Shard {
+    package var dimensionValues: DimensionValues { DimensionValues(shard: self) }
+}

@@ -1,5 +1,4 @@
 package import Leaderboards
-import RankTrees
 package import ShardModel
 
 /// A replay starts a draft, fills it in steps, and exchanges it with the real rankings in one operation.
@@ -370,4 +369,8 @@ extension Drafts: ShardComponent {
     func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {
         data.excludedUntil = leaderboard.excludedUntil(user)
     }
+}
+
+extension Shard {
+    package var drafts: Drafts { Drafts(shard: self) }
 }

@@ -126,3 +126,7 @@ extension ErasureFences: ShardComponent {
 
     func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {}
 }
+
+extension Shard {
+    package var fences: ErasureFences { ErasureFences(shard: self) }
+}

@@ -124,3 +124,7 @@ extension ErasureLog: ShardComponent {
 
     func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {}
 }
+
+extension Shard {
+    var erasureLog: ErasureLog { ErasureLog(shard: self) }
+}

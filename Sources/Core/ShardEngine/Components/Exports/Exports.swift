@@ -130,3 +130,7 @@ extension Exports: ShardComponent {
 
     func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {}
 }
+
+extension Shard {
+    package var exports: Exports { Exports(shard: self) }
+}

@@ -186,3 +186,7 @@ extension Follows: ShardComponent {
     /// An export asks for the lists once, with `contacts`.
     func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {}
 }
+
+extension Shard {
+    package var follows: Follows { Follows(shard: self) }
+}

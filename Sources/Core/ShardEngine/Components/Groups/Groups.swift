@@ -233,3 +233,7 @@ extension Groups: ShardComponent {
     /// A player's group is a dimension's value, which is exported and erased with their entries.
     func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {}
 }
+
+extension Shard {
+    package var groups: Groups { Groups(shard: self) }
+}

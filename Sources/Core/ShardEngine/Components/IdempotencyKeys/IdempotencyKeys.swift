@@ -174,3 +174,7 @@ package struct IdempotencyKeys {
         requests.rewrite(of: leaderboard.number, types: old.columns.map(\.type), windows: old.windows, to: new.windows)
     }
 }
+
+extension Shard {
+    package var idempotencyKeys: IdempotencyKeys { IdempotencyKeys(shard: self) }
+}

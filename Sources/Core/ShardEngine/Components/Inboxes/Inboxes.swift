@@ -1,5 +1,4 @@
 package import Leaderboards
-import RankTrees
 package import ShardModel
 
 /// Tells players who has overtaken them. News isn't stored: a read compares rankings with the player's `ReadMark`s.
@@ -149,4 +148,8 @@ extension Inboxes: ShardComponent {
 
     /// Marks describe other players' entries, and the export's events show the records.
     func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {}
+}
+
+extension Shard {
+    package var inboxes: Inboxes { Inboxes(shard: self) }
 }

@@ -127,3 +127,7 @@ extension Leaderboard {
         form.hasSnapshots && !isResting && !kind.isInTrash && allTime.count >= LargeSnapshots.entryCountMin
     }
 }
+
+extension Shard {
+    package var largeSnapshots: LargeSnapshots { LargeSnapshots(shard: self) }
+}

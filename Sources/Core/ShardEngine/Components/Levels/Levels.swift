@@ -155,3 +155,7 @@ extension Levels: ShardComponent {
     /// Levels hold nothing about players.
     func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {}
 }
+
+extension Shard {
+    package var levels: Levels { Levels(shard: self) }
+}

@@ -1,5 +1,4 @@
 package import Leaderboards
-import RankTrees
 import ShardModel
 
 /// Rankings of players across the levels of a leaderboard.
@@ -200,4 +199,8 @@ extension OverallStandings: ShardComponent {
 
     /// A player's totals follow from their entries on the levels, which are exported.
     func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {}
+}
+
+extension Shard {
+    package var overall: OverallStandings { OverallStandings(shard: self) }
 }

@@ -208,3 +208,7 @@ extension PlayerAccounts: ShardComponent {
     /// An export asks for the account once, with `accountState`.
     func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {}
 }
+
+extension Shard {
+    package var accounts: PlayerAccounts { PlayerAccounts(shard: self) }
+}

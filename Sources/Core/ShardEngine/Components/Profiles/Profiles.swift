@@ -158,3 +158,7 @@ extension Profiles: ShardComponent {
     /// An export asks for the profile once, with `profileData`.
     func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {}
 }
+
+extension Shard {
+    package var profiles: Profiles { Profiles(shard: self) }
+}

@@ -168,3 +168,7 @@ extension RedisValues: ShardComponent {
     /// Values are opaque, so neither an export nor an erasure can tell whose they are.
     func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {}
 }
+
+extension Shard {
+    package var values: RedisValues { RedisValues(shard: self) }
+}

@@ -228,3 +228,7 @@ extension Results: ShardComponent {
         }
     }
 }
+
+extension Shard {
+    package var results: Results { Results(shard: self) }
+}

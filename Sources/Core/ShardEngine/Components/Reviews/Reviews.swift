@@ -201,3 +201,7 @@ extension Reviews: ShardComponent {
         if leaderboard.kind.isInTrash { data.reviews = leaderboard.members.notes.reviews(of: user) }
     }
 }
+
+extension Shard {
+    package var reviews: Reviews { Reviews(shard: self) }
+}

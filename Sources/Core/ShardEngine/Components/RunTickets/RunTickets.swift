@@ -176,3 +176,7 @@ extension RunTickets: ShardComponent {
 
     func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {}
 }
+
+extension Shard {
+    package var tickets: RunTickets { RunTickets(shard: self) }
+}

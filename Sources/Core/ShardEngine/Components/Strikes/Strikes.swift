@@ -1,5 +1,4 @@
 package import Leaderboards
-import RankTrees
 package import ShardModel
 
 /// Struck scores (docs/internals/players.md).
@@ -175,4 +174,8 @@ package struct Strikes {
     package func hasStrikes(on key: LeaderboardKey, now: Timestamp) throws(Refusal) -> Bool {
         try shard.resident(key, at: now).hasStrikes
     }
+}
+
+extension Shard {
+    package var strikes: Strikes { Strikes(shard: self) }
 }

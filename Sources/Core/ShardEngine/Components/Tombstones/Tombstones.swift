@@ -167,3 +167,7 @@ extension Tombstones: ShardComponent {
     /// Tombstones have only hashes of IDs, so there is nothing to export or erase.
     func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {}
 }
+
+extension Shard {
+    package var tombstones: Tombstones { Tombstones(shard: self) }
+}

@@ -147,3 +147,7 @@ extension Tournaments: ShardComponent {
         }
     }
 }
+
+extension Shard {
+    package var tournaments: Tournaments { Tournaments(shard: self) }
+}

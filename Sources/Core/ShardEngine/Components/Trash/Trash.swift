@@ -221,3 +221,7 @@ extension Trash: ShardComponent {
 
     func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {}
 }
+
+extension Shard {
+    package var trash: Trash { Trash(shard: self) }
+}

@@ -186,3 +186,7 @@ extension Parcel {
         movedUploads.isEmpty ? nil : homes.first.map { UploadTable.prefix(ofMoved: $0.key) }
     }
 }
+
+extension Shard {
+    package var uploads: Uploads { Uploads(shard: self) }
+}

@@ -128,6 +128,11 @@ extension Leaderboard {
         run.display = form.definition.display(of: run.score)
         return run
     }
+
+    /// Lets the shard find its waiting runs. Call this when they have changed, and when it gets a key.
+    func listBacklog(in shard: Shard) {
+        if hasRunNotes { shard.runs.updateList(key, hasBacklog: runTally.waitingCount > 0) }
+    }
 }
 
 extension VerifiedRuns: ShardComponent {
@@ -172,4 +177,8 @@ extension VerifiedRuns: ShardComponent {
             leaderboard.shownRun($0.id)
         }
     }
+}
+
+extension Shard {
+    package var runs: VerifiedRuns { VerifiedRuns(shard: self) }
 }

@@ -182,3 +182,7 @@ extension Leaderboard {
         }
     }
 }
+
+extension Shard {
+    package var clearing: Clearing { Clearing(shard: self) }
+}

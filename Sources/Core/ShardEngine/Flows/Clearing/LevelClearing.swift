@@ -162,3 +162,7 @@ extension Leaderboard {
         return (seasons + [nil]).compactMap { season in storedEntry(of: user, in: season).map { (season, $0) } }
     }
 }
+
+extension Shard {
+    package var levelClearing: LevelClearing { LevelClearing(shard: self) }
+}

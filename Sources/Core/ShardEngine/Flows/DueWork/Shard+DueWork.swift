@@ -72,7 +72,7 @@ extension Shard {
             switch leaderboards[number] {
             case .stored(let stored): return [.leaderboard(stored)]
             case .resident(let leaderboard):
-                return leaderboard.kind.timedWork.flatMap {
+                return Components.timedWork(of: leaderboard.kind).flatMap {
                     $0.init(shard: self).missing(for: leaderboard, at: now, pinning: &pinned)
                 }
             case nil: return []
@@ -128,7 +128,7 @@ extension Shard {
     /// - Throws: the first error of a step, after the others have had their turn
     func doDueWork(in leaderboard: Leaderboard, into record: inout RecordBuilder) throws(Refusal) -> Int {
         var (count, failure) = (0, Refusal?.none)
-        for work in leaderboard.kind.timedWork {
+        for work in Components.timedWork(of: leaderboard.kind) {
             do { count += try work.init(shard: self).step(in: leaderboard, into: &record) } catch {
                 failure = failure ?? error
             }
@@ -136,20 +136,4 @@ extension Shard {
         if let failure { throw failure }
         return count
     }
-}
-
-extension KeyKind {
-    /// In the order of their steps.
-    var timedWork: [any TimedWork.Type] {
-        isInTrash ? Self.workInTrash : self == .playerDirectory ? Self.workOfDirectories : Self.workOfRankings
-    }
-
-    private static let workInTrash: [any TimedWork.Type] = [TrashExpiry.self]
-    private static let workOfDirectories: [any TimedWork.Type] = [MarkExpiry.self, LinkRetirement.self]
-    /// Runs come before a closing, which may wait for them. What removes entries follows it, so that they stay in the season.
-    private static let workOfRankings: [any TimedWork.Type] = [
-        DraftExpiry.self, OverdueSearch.self, ReviewedResults.self, RunExpiry.self, RunChecks.self,
-        SeasonClosing.self,
-        LevelPasses.self, TicketExpiry.self, LevelClearing.self, EntryExpiry.self, SeasonCleanup.self,
-    ]
 }

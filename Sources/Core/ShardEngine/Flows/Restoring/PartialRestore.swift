@@ -187,3 +187,7 @@ package struct PartialRestore {
 extension Note {
     static let seasons = Array(SeasonNote(window: "", season: "").prefix.prefix(1))
 }
+
+extension Shard {
+    package var partialRestore: PartialRestore { PartialRestore(shard: self) }
+}

@@ -1,5 +1,4 @@
 package import Leaderboards
-import RankTrees
 import ShardModel
 
 /// RENAME, the stores and the removal of ranges, for sets of any size: the log has what was asked, and a replay works it out again
@@ -171,4 +170,8 @@ package struct Keyspace {
 extension Leaderboard {
     /// Of a plain set or a value store.
     var plainContent: ContentHash { kind.holdsValues ? members.notes.content : allTime.content }
+}
+
+extension Shard {
+    package var keyspace: Keyspace { Keyspace(shard: self) }
 }

@@ -158,3 +158,7 @@ package struct Submitter {
 extension Submitter.Origin {
     init(of batch: SubmissionBatch) { self.init(offlineSecondsMax: batch.offlineSecondsMax, network: batch.network) }
 }
+
+extension Shard {
+    package var submitter: Submitter { Submitter(shard: self) }
+}

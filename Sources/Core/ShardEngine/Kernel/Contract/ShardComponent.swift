@@ -3,6 +3,8 @@ import ShardModel
 
 /// One kind of state in a shard, with the commands that change it.
 ///
+/// A component is a view of its shard, so calling one costs no more than calling the shard.
+///
 /// The requirements have no default implementations, and `handle` must switch without `default`. So a new component
 /// decides about every operation, and a new operation is put to every component.
 protocol ShardComponent: SendableMetatype {
@@ -25,6 +27,15 @@ protocol ShardComponent: SendableMetatype {
 
     /// Adds what a leaderboard, one of its parts or a sorted set has about a player.
     func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData)
+}
+
+/// The components of a shard, as the kernel sees them.
+protocol ComponentList {
+    /// In the order in which they handle an event.
+    static var all: [any ShardComponent.Type] { get }
+
+    /// In the order of their steps.
+    static func timedWork(of kind: KeyKind) -> [any TimedWork.Type]
 }
 
 enum ComponentStorage {

@@ -4,7 +4,7 @@ import ShardModel
 /// Work that a leaderboard needs as time passes. Only a shard's owner does it, so every change must be logged.
 ///
 /// When any of a leaderboard's work is due, the node loads the pieces that all of it names. Then each takes one step,
-/// in the order of `KeyKind.timedWork`.
+/// in the order of `ComponentList.timedWork`.
 protocol TimedWork: SendableMetatype {
     init(shard: Shard)
 
@@ -51,7 +51,7 @@ extension Leaderboard {
 
     private func nextDue(isEvicted: Bool) -> Timestamp? {
         var next = Timestamp.never
-        for work in kind.timedWork {
+        for work in Components.timedWork(of: kind) {
             if let due = work.due(in: self), due.outlastsEviction || !isEvicted { next = min(next, due.time) }
         }
         return next.orNil

@@ -119,3 +119,7 @@ final class RenameJournal {
         return steps[first...].compactMap { $0.renamed }
     }
 }
+
+extension Shard {
+    package var directory: PlayerDirectory { PlayerDirectory(shard: self) }
+}

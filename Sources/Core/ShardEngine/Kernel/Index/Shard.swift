@@ -20,7 +20,7 @@ package final class Shard {
     var numbers = LeaderboardIndex() { didSet { bookkeeping.keysVersion &+= 1 } }
     var bookkeeping = IndexBookkeeping()
     var nextNumber: UInt32 = 1
-    var states: ComponentStates
+    var states: ShardStates
     let checkpoints = CheckpointState()
     /// The time of the last record.
     package internal(set) var time = Timestamp(milliseconds: .min)
@@ -54,7 +54,7 @@ package final class Shard {
         self.id = id
         self.settings = settings
         self.limits = limits
-        states = ComponentStates(settings)
+        states = ShardStates(settings)
     }
 
     /// Counts and recent changes of the index, by which caches know that they are current.

@@ -1,4 +1,3 @@
-import Leaderboards
 import ShardModel
 
 // An undecodable note must not pass for a missing one: a reward could be claimed twice. So notes are validated where
@@ -7,7 +6,7 @@ extension Note {
     /// By letter.
     private static let types: [(any ByteCoded.Type)?] = {
         var types = [(any ByteCoded.Type)?](repeating: nil, count: 256)
-        for case .notes(let own) in Shard.componentTypes.flatMap({ $0.storage }) {
+        for case .notes(let own) in Components.all.flatMap({ $0.storage }) {
             for (letter, type) in own { types[Int(letter.value)] = type }
         }
         return types

@@ -208,3 +208,7 @@ extension LeaderboardPart {
     /// Upper bound for the stored bytes of an empty part.
     fileprivate static var storedBytesMax: Int { 1024 }
 }
+
+extension Shard {
+    package var quotas: Quotas { Quotas(shard: self) }
+}

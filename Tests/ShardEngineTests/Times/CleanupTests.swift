@@ -94,7 +94,7 @@ struct CleanupTests {
         try endDay(harness)
         #expect(small.members.notes.values(withPrefix: AttachmentNote.links).count == 300 + 600 - 512)
         try restartAndFinish(harness)
-        let store = try #require(try leaderboard(harness).members.attachments)
+        let store = try #require(try leaderboard(harness).members.states.attachments)
         #expect(store.byteCount == 3000)
         #expect(store.tags.count == 1)
     }

@@ -1,5 +1,4 @@
 package import Leaderboards
-import RankTrees
 import ShardModel
 
 // Bans and reviews under the keys of adopted sets. They work whether or not the set exists.
@@ -157,7 +156,7 @@ extension Adoptions {
         var free: Int { limit - used(account.adoptions) - count }
         if free >= 0 { return }
         // A search in vain isn't repeated for each member of a command.
-        if account.casesFullAt != record.time {
+        if account.states.casesFullAt != record.time {
             let operations = account.adoptions.cases.compactMap { key, players in
                 let isGone = key != own && !shard.contains(key) && !shard.holds.has(key)
                 return freeing(key, players.values, isGone).map { (key: key, operation: $0) }
@@ -166,7 +165,7 @@ extension Adoptions {
                 carryOut(found.operation, into: &record)
             }
             if free >= 0 { return }
-            account.casesFullAt = record.time
+            account.states.casesFullAt = record.time
         }
         throw .limitReached(what: "hidden and reviewed members of sorted sets", limit: limit)
     }

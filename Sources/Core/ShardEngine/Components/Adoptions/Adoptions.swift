@@ -40,8 +40,8 @@ package struct Adoptions {
                 player.user.withUnsafeBytes { noteHiding(of: $0, in: set) }
             }
         case .moderate(let key, _), .inherit(let key, _), .disinherit(let key, _):
-            shard.inMemory(key)?.awake?.allTime.overlay?.invalidate()
-        case .adopt, .release, .forget, .purge, .prune: account.overlayVersion += 1
+            shard.inMemory(key)?.awake?.allTime.states.overlay?.invalidate()
+        case .adopt, .release, .forget, .purge, .prune: account.states.overlayVersion += 1
         }
     }
 
@@ -50,7 +50,7 @@ package struct Adoptions {
         shard.savepoint?.willMarkChanged(set)
         set.lastChange = shard.recordInTheMaking
         guard let (members, board) = set.awake, let slot = members.table.find(user) else { return }
-        board.overlay?.noteChange(of: slot)
+        board.noteChangeInOverlay(of: slot)
     }
 
     /// Drops the bans and reviews of keys that have gone to another shard.

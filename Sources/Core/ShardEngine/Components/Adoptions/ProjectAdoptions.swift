@@ -64,7 +64,13 @@ extension UsageAccount {
     /// Also makes every set look up its pattern and its hidden members again.
     func replaceAdoptions(_ new: ProjectAdoptions) {
         adoptions = new
-        overlayVersion += 1
+        states.overlayVersion += 1
+    }
+
+    @inline(__always)
+    var adoptions: ProjectAdoptions {
+        _read { yield states.adoptions }
+        _modify { yield &states.adoptions }
     }
 }
 

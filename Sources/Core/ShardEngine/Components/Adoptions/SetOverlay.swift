@@ -34,10 +34,12 @@ package final class SetOverlay {
 
     fileprivate init(_ set: Leaderboard, _ account: UsageAccount) {
         (key, board, self.account) = (set.key, set.allTime, account)
-        version = account.overlayVersion
+        version = account.states.overlayVersion
         adoption = account.adoptions.patterns.adoption(of: set.key.id)
         conceals = adoption != nil || account.adoptions.cases[set.key]?.conceals == true
-        checker = adoption.flatMap { RuleChecker($0.rules, column: $0.column, replacing: set.allTime.overlay?.checker) }
+        checker = adoption.flatMap {
+            RuleChecker($0.rules, column: $0.column, replacing: set.allTime.states.overlay?.checker)
+        }
     }
 
     var memoryBytes: Int {
@@ -129,9 +131,9 @@ extension Leaderboard {
         guard kind.holdsSortedSet, let account, account.banCount != nil || !account.adoptions.isEmpty else {
             return nil
         }
-        if let known = allTime.overlay, known.version == account.overlayVersion { return known }
-        allTime.overlay = SetOverlay(self, account)
-        return allTime.overlay
+        if let known = allTime.states.overlay, known.version == account.states.overlayVersion { return known }
+        allTime.states.overlay = SetOverlay(self, account)
+        return allTime.states.overlay
     }
 
     /// The overlay of an adopted set.
@@ -174,4 +176,22 @@ extension Adoptions {
         defer { for cover in covers { cover.lift() } }
         return body()
     }
+}
+
+extension Board {
+    /// Whether a read has hidden entries for the moment.
+    var isCovered: Bool { states.overlay?.isCovering == true }
+    var overlayBytes: Int { states.overlay?.memoryBytes ?? 0 }
+    var countsPace: Bool { states.overlay?.checker?.pace != nil }
+
+    @inline(__always)
+    func noteChangeInOverlay(of slot: UInt32) { states.overlay?.noteChange(of: slot) }
+
+    @inline(__always)
+    func noteRemovalInOverlay(of slot: UInt32) {
+        states.overlay?.noteChange(of: slot)
+        states.overlay?.checker?.pace?.reset(slot)
+    }
+
+    func dropOverlay() { states.overlay = nil }
 }

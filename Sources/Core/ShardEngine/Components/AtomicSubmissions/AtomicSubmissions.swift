@@ -142,10 +142,14 @@ extension Leaderboard {
         hasNotes ? members.notes.values(withPrefix: Note.promises.bytes).map { Note.value(validated: $0) } : []
     }
 
-    func findNextSettling() { members.nextSettling = promises.map(\.dueAt).min() }
+    func notePromiseChange(_ key: [UInt8]) {
+        if key.starts(with: Note.promises.bytes) { findNextSettling() }
+    }
+
+    func findNextSettling() { members.states.nextSettling = promises.map(\.dueAt).min() }
 
     func isHeld(_ user: some Sequence<UInt8>) -> Bool {
-        members.nextSettling != nil && self[Note.hold(on: Array(user))] != nil
+        members.states.nextSettling != nil && self[Note.hold(on: Array(user))] != nil
     }
 
     fileprivate func hasGivenUp(_ transaction: Transaction) -> Bool {

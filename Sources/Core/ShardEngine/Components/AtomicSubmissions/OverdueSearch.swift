@@ -5,7 +5,7 @@ struct OverdueSearch: TimedWork {
     let shard: Shard
 
     static func due(in leaderboard: Leaderboard) -> Due? {
-        Due(at: leaderboard.awake?.members.nextSettling)
+        Due(at: leaderboard.awake?.members.states.nextSettling)
     }
 
     func missing(for leaderboard: Leaderboard, at now: Timestamp, pinning pinned: inout [Members]) -> [MissingPiece] {

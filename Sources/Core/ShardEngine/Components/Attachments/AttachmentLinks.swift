@@ -6,13 +6,13 @@ import ShardModel
 
 extension Members {
     func attachmentLink(of user: [UInt8], in ranking: SeasonName) -> AttachmentLink? {
-        guard let tag = attachments?.tags[ranking] else { return nil }
+        guard let tag = states.attachments?.tags[ranking] else { return nil }
         return notes.read(AttachmentNote.link(tag, user)) { AttachmentNote.value(AttachmentLink.self, in: $0) }
     }
 
     func setAttachmentLink(_ link: AttachmentLink?, of user: [UInt8], in ranking: SeasonName) {
         let old = attachmentLink(of: user, in: ranking)
-        guard let store = attachments, link != nil || old != nil else { return }
+        guard let store = states.attachments, link != nil || old != nil else { return }
         let tag: UInt32 = store.tags[ranking] ?? (store.tags.values.max() ?? 0) + 1
         setTag(tag, of: ranking)
         if let link { size.storedBytes += store.retain(link) }
@@ -28,19 +28,21 @@ extension Members {
 
     /// Gives a run the attachment of the score that is being entered, if it has one.
     func keepEvidence(for run: RunID) {
-        if attachments?.recipients != nil { attachments?.receivingRun = run }
+        if states.attachments?.recipients != nil { states.attachments?.receivingRun = run }
     }
 
     func removeAttachments(of user: UnsafeRawBufferPointer) {
-        guard let store = attachments else { return }
+        guard let store = states.attachments else { return }
         // The result doesn't depend on the dictionary's order.
         for ranking in Array(store.tags.keys) where ranking != .evidence {
             setAttachmentLink(nil, of: Array(user), in: ranking)
         }
     }
 
-    func removeAttachments(in ranking: SeasonName) {
-        guard let store = attachments, let tag = store.tags[ranking] else { return }
+    /// - Parameter isDeferred: whether to leave the links to a cleanup
+    func removeAttachments(in ranking: SeasonName, isDeferred: Bool) {
+        if isDeferred { return abandonAttachments(in: ranking) }
+        guard let store = states.attachments, let tag = store.tags[ranking] else { return }
         var freed = 0
         notes.forEachNote(withPrefix: AttachmentNote.linkPrefix(tag)) { _, value in
             freed += store.release(AttachmentNote.value(AttachmentLink.self, in: value))
@@ -52,17 +54,17 @@ extension Members {
 
     /// Leaves a season's links to a cleanup. They get a name that no season can have, so a season that opens again
     /// doesn't find them, but an erasure does.
-    func abandonAttachments(in ranking: SeasonName) {
-        guard let tag = attachments?.tags[ranking] else { return }
+    private func abandonAttachments(in ranking: SeasonName) {
+        guard let tag = states.attachments?.tags[ranking] else { return }
         setTag(nil, of: ranking)
         setTag(tag, of: .abandoned(tag))
     }
 
-    var firstAbandonedTag: UInt32? { attachments?.tags.filter { $0.key == .abandoned($0.value) }.values.min() }
+    var firstAbandonedTag: UInt32? { states.attachments?.tags.filter { $0.key == .abandoned($0.value) }.values.min() }
 
     /// Removes the first links of one dropped season.
     func removeAbandonedAttachments(limit: Int) {
-        guard let store = attachments, let tag = firstAbandonedTag else { return }
+        guard let store = states.attachments, let tag = firstAbandonedTag else { return }
         let links = notes.first(limit, withPrefix: AttachmentNote.linkPrefix(tag))
         for note in links {
             if let link: AttachmentLink = notes.decoded(note.key) { size.storedBytes -= store.release(link) }
@@ -72,11 +74,14 @@ extension Members {
     }
 
     fileprivate func setTag(_ tag: UInt32?, of ranking: SeasonName) {
-        guard let store = attachments, store.tags[ranking] != tag else { return }
+        guard let store = states.attachments, store.tags[ranking] != tag else { return }
         store.tags[ranking] = tag
         let value = tag.map { RankingTag(ranking: ranking, tag: $0).encoded }
         changeNotes { $0[AttachmentNote.tag(of: ranking)] = value }
     }
+
+    var attachmentMemoryBytes: Int { states.attachments?.memoryBytes ?? 0 }
+    var attachedPieces: (any AttachedPieces)? { states.attachments }
 }
 
 extension SeasonName {
@@ -95,7 +100,7 @@ extension Board {
     }
 
     func attachmentLink(at slot: UInt32) -> AttachmentLink? {
-        guard members.attachments != nil else { return nil }
+        guard members.states.attachments != nil else { return nil }
         return members.attachmentLink(of: members.name(of: member(of: slot)), in: rankingName)
     }
 
@@ -106,10 +111,25 @@ extension Board {
     }
 
     /// Call this after an entry has changed. It keeps its attachment exactly if it keeps its metadata.
-    @inline(never)
+    @inline(__always)
     func updateAttachment(at slot: UInt32, isKept: Bool) {
+        if members.states.attachments != nil { relink(at: slot, isKept: isKept) }
+    }
+
+    @inline(__always)
+    func removeAttachment(at slot: UInt32) {
+        if members.states.attachments != nil { setAttachmentLink(nil, at: slot) }
+    }
+
+    @inline(__always)
+    func attachmentByteCount(at slot: UInt32) -> Int? {
+        members.states.attachments == nil ? nil : attachmentLink(at: slot)?.byteCount
+    }
+
+    @inline(never)
+    private func relink(at slot: UInt32, isKept: Bool) {
         setAttachmentLink(isKept ? attachmentLink(at: slot) : nil, at: slot)
-        if !isKept { members.attachments?.recipients?.append(self) }
+        if !isKept { members.states.attachments?.recipients?.append(self) }
     }
 
     fileprivate func stamp(of slot: UInt32) -> UInt64 {
@@ -124,7 +144,7 @@ extension Leaderboard {
     /// Gives an entry that a strike or a replay has rewritten the attachment of the player's entry with the same score
     /// and time in another ranking, if there is one.
     func inheritAttachment(of member: UInt32, in board: Board) {
-        guard members.attachments != nil, let slot = board.slot(of: member),
+        guard members.states.attachments != nil, let slot = board.slot(of: member),
             !showsAllTime(board.window ?? ""), board.attachmentLink(at: slot) == nil
         else { return }
         if let link = attachmentLink(matching: slot, of: board) { board.setAttachmentLink(link, at: slot) }
@@ -140,7 +160,7 @@ extension Leaderboard {
 
     /// Call this before the draft's boards are swapped with the real ones.
     func exchangeAttachments() {
-        guard let tags = members.attachments?.tags else { return }
+        guard let tags = members.states.attachments?.tags else { return }
         for slot in exchangedSlots {
             members.setTag(tags[slot.name], of: slot.name.counterpart)
             members.setTag(tags[slot.name.counterpart], of: slot.name)

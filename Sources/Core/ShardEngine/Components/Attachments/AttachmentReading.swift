@@ -29,13 +29,21 @@ extension Attachments {
 extension Members {
     func attachment(_ link: AttachmentLink?) -> EntryAttachment {
         var attachment = EntryAttachment()
-        guard let link, let store = attachments else { return attachment }
+        guard let link, let store = states.attachments else { return attachment }
         attachment.digest = link.digest.digestBytes
         attachment.bytes = store.unstored[link.slot]
         if attachment.bytes == nil {
             attachment.piece = StoredPiece(kind: .entryChunk, serial: store.serials[link.slot])
         }
         return attachment
+    }
+
+    func restoreAttachments(serials: [UInt64]) throws(LoadError) {
+        if serials.isEmpty { return }
+        guard let store = AttachmentStore(restoring: notes, serials: serials) else {
+            throw .contentDiffers("attachments")
+        }
+        states.attachments = store
     }
 }
 
@@ -52,20 +60,12 @@ extension LeaderboardLoader {
         return complete
     }
 
-    func restoreAttachments(of members: Members, _ manifest: LeaderboardManifest) throws(LoadError) {
-        if manifest.attachments.isEmpty { return }
-        guard let store = AttachmentStore(restoring: members.notes, serials: manifest.attachments) else {
-            throw .contentDiffers("attachments")
-        }
-        members.attachments = store
-    }
-
     /// Reads and checks each attachment of a leaderboard.
     ///
     /// - Parameter keeping: whether they stay in memory, so that the next checkpoint writes them to another store
     func readAttachments(of leaderboard: Leaderboard, keeping: Bool) throws(LoadError) {
         let members = leaderboard.members
-        guard let store = members.attachments else { return }
+        guard let store = members.states.attachments else { return }
         var links = [AttachmentLink?](repeating: nil, count: store.serials.count)
         members.notes.forEachNote(withPrefix: AttachmentNote.links) { _, value in
             let link = AttachmentNote.value(AttachmentLink.self, in: value)

@@ -6,7 +6,7 @@ import ShardModel
 ///
 /// Invariant: `linkCounts` and `tags` follow from the notes. A slot with links is in `unstored` or has a durable
 /// piece, and a slot without links has serial 0.
-final class AttachmentStore {
+final class AttachmentStore: AttachedPieces {
     private(set) var serials: [UInt64] = []
     private(set) var unstored: [Int: [UInt8]] = [:]
     /// The size of all attachments. One that several entries share counts once.
@@ -90,7 +90,6 @@ final class AttachmentStore {
         unstored[slot] = bytes
     }
 
-    /// Gives new serials to the attachments in memory, and returns them for a checkpoint.
     func takeUnstored(nextSerial: inout UInt64) -> [(serial: UInt64, bytes: [UInt8])] {
         var pieces: [(serial: UInt64, bytes: [UInt8])] = []
         for (slot, bytes) in unstored.sorted(by: { $0.key < $1.key }) {
@@ -100,7 +99,7 @@ final class AttachmentStore {
         return pieces
     }
 
-    /// Call this when that checkpoint is durable. Attachments that have arrived since have no serial, and stay.
+    /// Attachments that have arrived since have no serial, and stay.
     func completeCheckpoint() {
         for slot in Array(unstored.keys) where serials[slot] != 0 { setUnstored(nil, at: slot) }
         // Releases the dictionary's capacity.

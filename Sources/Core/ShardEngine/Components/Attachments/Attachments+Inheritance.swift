@@ -1,5 +1,4 @@
 package import Leaderboards
-import RankTrees
 package import ShardModel
 
 // A leaderboard and each of its parts store their own attachments. So an entry that a strike has rewritten needs a copy
@@ -22,7 +21,7 @@ extension Attachments {
     ) throws(Refusal) -> EntryAttachment {
         let (whole, user) = (try shard.defined(key, at: record.time), strike.subject.user)
         let holders = ([whole] + shard.partNumbers(of: whole).map(shard.residentLeaderboard))
-            .filter { $0.awake?.members.attachments != nil && $0.members.find(user) != nil }
+            .filter { $0.awake?.members.states.attachments != nil && $0.members.find(user) != nil }
         var heirs: [(number: UInt32, ranking: SeasonName, link: AttachmentLink, holder: Leaderboard)] = []
         for (leaderboard, season) in rewritten(by: strike, in: whole) {
             guard let board = leaderboard.board(named: season), let member = leaderboard.members.find(user),

@@ -53,7 +53,7 @@ extension Attachments {
         var total = shard.quotas.reservedAttachmentBytes(in: whole)
         for number in [whole.number] + shard.partNumbers(of: whole) {
             switch shard.leaderboards[number] {
-            case .resident(let leaderboard): total += leaderboard.awake?.members.attachments?.byteCount ?? 0
+            case .resident(let leaderboard): total += leaderboard.awake?.members.states.attachments?.byteCount ?? 0
             case .stored(let stored): total += stored.size.storedBytes
             case nil: break
             }
@@ -78,6 +78,6 @@ extension Leaderboard {
         }
         guard !boards.isEmpty || opensSeason || draft != nil else { return 0 }
         let replaced = boards.compactMap { board in board.slot(of: member).flatMap(board.attachmentLink(at:)) }
-        return operation.attachmentByteCount - (members.attachments?.bytesFreed(byReleasing: replaced) ?? 0)
+        return operation.attachmentByteCount - (members.states.attachments?.bytesFreed(byReleasing: replaced) ?? 0)
     }
 }

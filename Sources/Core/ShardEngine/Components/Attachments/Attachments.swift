@@ -113,9 +113,9 @@ package struct Attachments {
         for members in watched { members.attachmentStore().recipients = [] }
         defer {
             for members in watched {
-                members.attachments?.recipients = nil
-                members.attachments?.receivingRun = nil
-                if members.attachments?.tags.isEmpty == true { members.attachments = nil }
+                members.states.attachments?.recipients = nil
+                members.states.attachments?.receivingRun = nil
+                if members.states.attachments?.tags.isEmpty == true { members.states.attachments = nil }
             }
         }
         try enter(&record)
@@ -170,8 +170,8 @@ package struct Attachments {
 
 extension Members {
     fileprivate func attachmentStore() -> AttachmentStore {
-        let store = attachments ?? AttachmentStore()
-        attachments = store
+        let store = states.attachments ?? AttachmentStore()
+        states.attachments = store
         return store
     }
 }
@@ -188,9 +188,9 @@ extension Leaderboard {
     fileprivate func attachmentTarget(for user: [UInt8]) -> AttachOperation.Target {
         let member = members.find(user)
         // Without a list, this is a part that the score has created, so it has set every entry.
-        let boards: [Board] = members.attachments?.recipients ?? ([allTime] + seasons.compactMap(\.board))
+        let boards: [Board] = members.states.attachments?.recipients ?? ([allTime] + seasons.compactMap(\.board))
         var rankings = boards.filter { board in member.flatMap { board.slot(of: $0) } != nil }.map(\.rankingName)
-        if let id = members.attachments?.receivingRun {
+        if let id = members.states.attachments?.receivingRun {
             rankings.append(SeasonName(window: SeasonName.evidence.window, id: id.description))
         }
         return AttachOperation.Target(leaderboard: number, rankings: rankings)

@@ -45,11 +45,8 @@ final class BannedUsers {
 extension Leaderboard {
     /// Hides those whom the project has banned while the leaderboard was on disk, and shows those it has pardoned.
     func followBans() {
-        if isPlainSet {
-            awake?.allTime.overlay = nil
-            return
-        }
-        let banned = account?.banned
+        if isPlainSet { return Components.didMove(self) }
+        let banned = account?.states.banned
         for member in members.marks.keys.sorted() {
             members.table.withName(of: member) { name in
                 if banned?.contains(name) != true { _ = hide(false, because: .project, name) }
@@ -61,9 +58,15 @@ extension Leaderboard {
 
 extension UsageAccount {
     /// Nil if the project has never banned anybody.
-    var banCount: Int? { banned?.count }
-    var banListVersion: UInt64? { banned?.version }
-    var bannedNames: [[UInt8]] { banned?.names ?? [] }
+    var banCount: Int? { states.banned?.count }
+    var banListVersion: UInt64? { states.banned?.version }
+    var bannedNames: [[UInt8]] { states.banned?.names ?? [] }
 
-    func hasBan(on user: UnsafeRawBufferPointer) -> Bool { banned?.contains(user) ?? false }
+    func hasBan(on user: UnsafeRawBufferPointer) -> Bool { states.banned?.contains(user) ?? false }
+
+    /// False if nothing changes.
+    func setBanned(_ isBanned: Bool, _ user: UnsafeRawBufferPointer) -> Bool {
+        if isBanned, states.banned == nil { states.banned = BannedUsers() }
+        return states.banned?.set(isBanned, user) ?? false
+    }
 }

@@ -11,7 +11,7 @@ package struct Bans {
 
     /// The users whom a project hides everywhere after a name, in the order of their bytes.
     package func bannedUsers(of project: String, after name: [UInt8]?, limit: Int) -> [[UInt8]] {
-        if limit == 1 { return shard.usage[project]?.banned?.first(after: name ?? []).map { [$0] } ?? [] }
+        if limit == 1 { return shard.usage[project]?.states.banned?.first(after: name ?? []).map { [$0] } ?? [] }
         let names = shard.usage[project]?.bannedNames ?? []
         return Array(
             names.lazy.filter { other in name.map { $0.lexicographicallyPrecedes(other) } ?? true }.prefix(limit))
@@ -23,8 +23,8 @@ package struct Bans {
 
     private func ban(_ users: [[UInt8]], in project: String) {
         let account = shard.usage.account(of: project)
-        let banned = account.banned ?? BannedUsers()
-        account.banned = banned
+        let banned = account.states.banned ?? BannedUsers()
+        account.states.banned = banned
         let countBefore = banned.count
         for user in users where banned.count < Self.bannedCountMax { _ = user.withUnsafeBytes { banned.set(true, $0) } }
         guard banned.count > countBefore else { return }
@@ -35,7 +35,7 @@ package struct Bans {
     }
 
     func hasBan(on user: [UInt8], in project: String) -> Bool {
-        user.withUnsafeBytes { shard.usage[project]?.banned?.contains($0) ?? false }
+        user.withUnsafeBytes { shard.usage[project]?.states.banned?.contains($0) ?? false }
     }
 }
 
@@ -72,16 +72,16 @@ extension Bans: ShardComponent {
     /// An erasure lifts a ban, but a banned player keeps no place in results.
     private func followProjectBans(in restore: Reconciliation) {
         let (account, bans) = (shard.usage.account(of: restore.whole.key.project), BannedUsers())
-        let inBackup = account.banned
+        let inBackup = account.states.banned
         let kept = restore.erased.filter { user in user.withUnsafeBytes { inBackup?.contains($0) ?? false } }
         // The restore itself decides whether a later ban came before the erasure.
         let erased = Set(restore.erased)
         for user in restore.projectBans.filter({ !erased.contains($0) }) + kept {
             _ = user.withUnsafeBytes { bans.set(true, $0) }
         }
-        account.banned = bans
+        account.states.banned = bans
         for leaderboard in restore.wholeAndParts { leaderboard.followBans() }
-        account.banned = inBackup
+        account.states.banned = inBackup
     }
 }
 
@@ -108,7 +108,7 @@ extension Bans: ManifestTable {
             for _ in 0..<(try reader.readCount(atMost: Bans.bannedCountMax)) {
                 _ = banned.set(true, try reader.readRun())
             }
-            account.banned = banned
+            account.states.banned = banned
         }
     }
 
@@ -123,11 +123,11 @@ extension Bans: ManifestTable {
 
     func dropMoved(by division: Division) {
         for account in shard.usage.sorted where !shard.keeps(account.project, after: division) {
-            account.banned = nil
+            account.states.banned = nil
         }
     }
 
-    func removeAll() { for account in shard.usage.all { account.banned = nil } }
+    func removeAll() { for account in shard.usage.all { account.states.banned = nil } }
 }
 
 extension Shard {

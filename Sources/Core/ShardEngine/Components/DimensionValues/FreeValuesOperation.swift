@@ -10,6 +10,7 @@ struct FreeValuesOperation: SimpleOperation, FieldCoded {
 
     func apply(to leaderboard: Leaderboard) {
         leaderboard.members.freeValues(numbers, dimension: dimension)
+        leaderboard.members.dropLevelIndexes(of: dimension)
     }
 
     static let layout = Layout(

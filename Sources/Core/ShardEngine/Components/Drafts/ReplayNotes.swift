@@ -76,6 +76,8 @@ extension Leaderboard {
         }
         return users
     }
+
+    var lastExchange: Milestone? { self[Note.lastExchange] }
 }
 
 extension Note {

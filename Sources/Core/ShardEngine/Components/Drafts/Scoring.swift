@@ -100,9 +100,9 @@ extension Leaderboard {
         slot.flatMap { specialScoring(window: $0.window, season: $0.season.id) } ?? scoring
     }
 
-    /// The order of a season's board.
-    func rules(window: String, season: String) -> BoardRules {
-        guard let own = specialScoring(window: window, season: season) else { return rules }
+    /// The order of a season's board, if it has a scoring of its own.
+    func specialRules(window: String, season: String) -> BoardRules? {
+        guard let own = specialScoring(window: window, season: season) else { return nil }
         var definition = definition
         (definition.columns, definition.tie) = (own.definition.columns, own.definition.tie)
         return BoardRules(definition, limits: rules.limits)

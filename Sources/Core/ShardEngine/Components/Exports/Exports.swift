@@ -88,7 +88,7 @@ package struct Exports {
         let own = frozen.filter { $0.project == export.project && !$0.isDiscarded }
         if own.count >= Self.exportCountMax { own.min { $0.expiresAt < $1.expiresAt }?.discard() }
         frozen.append(export)
-        board.exports = (board.exports ?? []).filter { !$0.isDiscarded } + [export]
+        board.states.frozen = (board.states.frozen ?? []).filter { !$0.isDiscarded } + [export]
     }
 }
 

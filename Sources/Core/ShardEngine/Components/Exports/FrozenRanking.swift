@@ -79,19 +79,31 @@ final class FrozenRanking {
 
 extension Board {
     func export(_ identity: ExportRequest.Identity) -> FrozenRanking? {
-        exports?.last { $0.request == identity && !$0.isDiscarded }
+        states.frozen?.last { $0.request == identity && !$0.isDiscarded }
+    }
+
+    /// Call this before changing or removing an entry.
+    @inline(__always)
+    func preserveForExports(_ slot: UInt32) {
+        if states.frozen != nil { preserve(slot) }
     }
 
     @inline(never)
-    func preserveForExports(_ slot: UInt32) {
-        exports?.removeAll(where: \.isDiscarded)
-        for export in exports ?? [] { export.preserve(slot, of: self) }
-        if exports?.isEmpty == true { exports = nil }
+    private func preserve(_ slot: UInt32) {
+        states.frozen?.removeAll(where: \.isDiscarded)
+        for export in states.frozen ?? [] { export.preserve(slot, of: self) }
+        if states.frozen?.isEmpty == true { states.frozen = nil }
     }
 
     fileprivate func row(at slot: UInt32) -> FrozenRanking.Row? {
         guard ranking.forest.contains(slot) else { return nil }
         let values = slices.indices.map { members.valueName(slices[$0].forest.tree(of: slot) ?? 0, dimension: $0) }
         return (BoardView.entry(slot, rank: Rank(0), true, in: self), values, totals?.row(of: slot))
+    }
+
+    var isBeingExported: Bool { states.frozen?.isEmpty == false }
+
+    func discardExports() {
+        for export in states.frozen ?? [] { export.discard() }
     }
 }

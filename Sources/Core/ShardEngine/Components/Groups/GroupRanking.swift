@@ -113,3 +113,12 @@ final class GroupRanking {
         return fixed.map { .decimal($0.units(of: value.double)) } ?? value
     }
 }
+
+extension Ranking {
+    @inline(__always)
+    func countInGroup(_ slot: UInt32, isLeaving: Bool) { states.groups?.count(slot, isLeaving: isLeaving, in: self) }
+}
+
+extension Board {
+    var groupBytes: Int { slices.reduce(0) { $0 + ($1.states.groups?.memoryBytes ?? 0) } }
+}

@@ -196,8 +196,8 @@ extension Board {
     fileprivate func groups(by scoring: GroupScoring, dimension: Int, kept: [UInt32: [UInt32]]) -> GroupRanking {
         let slice = slices[dimension]
         let groups =
-            slice.groups.flatMap { $0.scoring == scoring ? $0 : nil } ?? GroupRanking(scoring, of: slice, rules)
-        slice.groups = groups
+            slice.states.groups.flatMap { $0.scoring == scoring ? $0 : nil } ?? GroupRanking(scoring, of: slice, rules)
+        slice.states.groups = groups
         groups.settle(in: slice, kept: kept) { members.valueName($0, dimension: dimension) }
         return groups
     }

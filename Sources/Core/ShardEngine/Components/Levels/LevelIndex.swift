@@ -72,23 +72,23 @@ final class LevelIndex {
 
 extension Leaderboard {
     func levelIndex(of dimension: Int) -> LevelIndex {
-        if let index = members.levelIndexes.first(where: { $0.dimension == dimension && $0.form === form }) {
+        if let index = members.states.levelIndexes.first(where: { $0.dimension == dimension && $0.form === form }) {
             index.addNewValues(of: members)
             return index
         }
         let index = LevelIndex(of: self, dimension: dimension)
-        members.levelIndexes.removeAll { $0.dimension == dimension }
-        members.levelIndexes.append(index)
+        members.states.levelIndexes.removeAll { $0.dimension == dimension }
+        members.states.levelIndexes.append(index)
         enlist()
         return index
     }
 
     /// Call this after any note has changed.
     func noteLevelChange(_ key: [UInt8]) {
-        guard key.starts(with: Note.levels) || key.starts(with: Note.clearingLevels) else { return }
-        members.levelVersion &+= 1
+        guard form.hasParts, key.starts(with: Note.levels) || key.starts(with: Note.clearingLevels) else { return }
+        members.states.levelVersion &+= 1
         let id = LevelID(note: key)
-        for index in members.levelIndexes where index.dimension == id.dimension {
+        for index in members.states.levelIndexes where index.dimension == id.dimension {
             let isListed =
                 members.number(of: id.value, dimension: id.dimension) != nil
                 || isDeclared(id.value, dimension: id.dimension) || listedValues(of: id.dimension).contains(id.value)
@@ -108,4 +108,16 @@ extension Leaderboard {
     fileprivate func listedValues(of dimension: Int) -> [[UInt8]] {
         form.definition.allowedValues[form.definition.dimensions[dimension]]?.map { Array($0.utf8) } ?? []
     }
+}
+
+extension Members {
+    var levelIndexBytes: Int { states.levelIndexes.reduce(0) { $0 + $1.memoryBytes } }
+
+    /// - Parameter dimension: nil for all
+    func dropLevelIndexes(of dimension: Int? = nil) {
+        states.levelIndexes.removeAll { $0.dimension == dimension ?? $0.dimension }
+    }
+
+    /// Increases when a note about a level changes.
+    var levelVersion: UInt64 { states.levelVersion }
 }

@@ -138,7 +138,7 @@ extension Levels: ShardComponent {
         switch event {
         // The index remembers record holders.
         case .erasure(let erasure), .selfErasure(let erasure):
-            for index in erasure.leaderboard.members.levelIndexes {
+            for index in erasure.leaderboard.members.states.levelIndexes {
                 for row in index.rows { row.holder = [] }
             }
         // Levels return as the backup has them, which is how a mistaken clear is undone.

@@ -1,6 +1,5 @@
 import Leaderboards
 import RankTrees
-import ShardModel
 
 /// What each entry of one level's board has added to the totals, so that it can be taken back without that board.
 ///
@@ -45,7 +44,7 @@ final class LevelShares {
         return 512 + columnBytes + changed.memoryBytes + kept.count * 12
     }
 
-    func observes(_ board: Board) -> Bool { board.observers?.contains { $0 === changed } == true }
+    func observes(_ board: Board) -> Bool { board.states.standingsQueues?.contains { $0 === changed } == true }
     func stopObserving() { changed.cancel() }
 
     /// Sets the hidden rows that keep their places, in order.

@@ -171,9 +171,15 @@ final class PlayerTotals {
         let coarse: UInt64 = column.type == .decimal ? total >> 16 : min(max(total, low), high) - low
         return UInt64(~UInt16(clamping: row.levelCount)) << 48 | coarse
     }
+
+    func addDisplay(to entry: inout Entry) { entry.display = formatter?.text(entry.score.value(0)) }
 }
 
 extension Board {
     /// The hidden rows of standings that keep their places, in order. Nil for other boards.
     var keptTotals: [UInt32]? { totals?.keptSlots(in: ranking) }
+
+    /// Nil unless it holds standings.
+    @inline(__always)
+    var totals: PlayerTotals? { states.totals }
 }

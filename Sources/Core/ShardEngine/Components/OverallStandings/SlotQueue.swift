@@ -31,14 +31,16 @@ final class SlotQueue {
 extension Board {
     /// Call this when an entry appears, changes, moves, is hidden or shown, or disappears.
     @inline(__always)
-    func notifyObservers(of slot: UInt32) {
-        if observers != nil { enqueue(slot) }
+    func notifyStandings(of slot: UInt32) {
+        if states.standingsQueues != nil { enqueue(slot) }
     }
 
-    func addObserver(_ queue: SlotQueue) { observers = (observers ?? []).filter { !$0.isCancelled } + [queue] }
+    func addObserver(_ queue: SlotQueue) {
+        states.standingsQueues = (states.standingsQueues ?? []).filter { !$0.isCancelled } + [queue]
+    }
 
     @inline(never)
     private func enqueue(_ slot: UInt32) {
-        for queue in observers ?? [] { queue.insert(slot) }
+        for queue in states.standingsQueues ?? [] { queue.insert(slot) }
     }
 }

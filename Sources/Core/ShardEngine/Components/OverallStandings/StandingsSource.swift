@@ -28,7 +28,8 @@ struct StandingsSource {
     var basis: StandingsTable.Basis {
         var column = Column(name: rule.columnName, type: .integer, order: .descending, operator: .sum)
         if rule.points == nil {
-            let first = (slot.map { whole.rules(window: $0.window, season: $0.season.id) } ?? whole.rules).first
+            let first = (slot.flatMap { whole.specialRules(window: $0.window, season: $0.season.id) } ?? whole.rules)
+                .first
             (column.type, column.order, column.decimals) = (first.type, first.order, first.decimals)
         }
         return .init(rule: rule, column: column)

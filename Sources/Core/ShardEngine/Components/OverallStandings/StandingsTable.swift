@@ -1,6 +1,4 @@
 import Leaderboards
-import RankTrees
-import ShardModel
 
 /// The standings of one season, or of all time. Derived from the boards of the levels, and never stored.
 ///
@@ -55,7 +53,7 @@ final class StandingsTable {
         let definition = LeaderboardDefinition(columns: [basis.column, levels], tie: .sharedWithGap, version: 1)
         let rules = BoardRules(definition, limits: whole.rules.limits, keepsTimes: false)
         board = Board(window: nil, season: .allTime, closesAt: .never, rules: rules, members: totals.members)
-        board.totals = totals
+        board.states.totals = totals
     }
 
     var isCurrent: Bool { stale.isEmpty && leaving.isEmpty && totals.isSettled }

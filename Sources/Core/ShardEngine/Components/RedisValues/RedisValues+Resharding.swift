@@ -23,7 +23,7 @@ extension RedisValues {
             layout.shard(of: LeaderboardKey(project: store.key.project, id: $0)) != shard.id.number
         }
         store.changeNotes { notes in for id in strangers { notes.apply(.remove, to: id, listsDeadlines: true) } }
-        store.findNextExpiry()
+        store.findNextValueDeadline()
     }
 
     /// Adds the values of a value store that is in no shard.
@@ -35,7 +35,7 @@ extension RedisValues {
                 if head.deadline != nil { notes.apply(.setDeadline(head.deadline), to: id, listsDeadlines: true) }
             }
         }
-        store.findNextExpiry()
+        store.findNextValueDeadline()
         shard.changed(store)
     }
 }

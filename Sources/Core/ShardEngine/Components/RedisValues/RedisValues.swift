@@ -172,3 +172,14 @@ extension RedisValues: ShardComponent {
 extension Shard {
     package var values: RedisValues { RedisValues(shard: self) }
 }
+
+extension Leaderboard {
+    func findNextValueDeadline() {
+        guard kind == .valueStore else { return }
+        nextExpiry = nil
+        members.notes.forEachDeadline { deadline, _ in
+            nextExpiry = deadline
+            return false
+        }
+    }
+}

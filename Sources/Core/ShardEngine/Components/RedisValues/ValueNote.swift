@@ -182,3 +182,14 @@ struct ValueView {
         }
     }
 }
+
+extension ValueNote {
+    static func validate(_ value: Notes.Bytes, forKey key: Notes.Bytes) throws(ByteReader.Problem) {
+        if key.starts(with: heads) || key.starts(with: hiddenHeads) {
+            if ValueHead(value) == nil { throw .invalid("head of a value") }
+        } else if key.elementsEqual(totals) {
+            var reader = ByteReader(value)
+            _ = try (reader.readCount(), reader.readVarint())
+        }
+    }
+}

@@ -124,17 +124,17 @@ extension Members {
     func keepsPlaces(_ member: UInt32) -> Bool { erasureNote(of: member) != nil }
 
     func erasureNote(of member: UInt32) -> ErasedMember? {
-        if let known = erasedCache[member] { return known }
+        if let known = states.erased[member] { return known }
         guard withdrawn[member] != nil else { return nil }
-        erasedCache[member] = notes.decoded(Note.erasedMember(named: name(of: member)).bytes)
-        return erasedCache[member]
+        states.erased[member] = notes.decoded(Note.erasedMember(named: name(of: member)).bytes)
+        return states.erased[member]
     }
 
     /// Call this before the slot of a withdrawn member is freed.
     func forgetPlaces(of member: UInt32) {
         guard keepsPlaces(member) else { return }
         let key = Note.erasedMember(named: name(of: member)).bytes
-        erasedCache[member] = nil
+        states.erased[member] = nil
         changeNotes { $0[key] = nil }
     }
 }

@@ -34,7 +34,7 @@ extension Members {
         guard let erased = erasureNote(of: member) else { return nil }
         if let known = erased.pseudonymInWhole ?? erased.cachedPseudonym { return known }
         let name = Pseudonym(nameHash: nameHash(of: member), generation: erased.generation).name
-        erasedCache[member]?.cachedPseudonym = name
+        states.erased[member]?.cachedPseudonym = name
         return name
     }
 

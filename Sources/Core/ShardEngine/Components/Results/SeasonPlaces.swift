@@ -250,14 +250,14 @@ final class SeasonPlaces {
     private var version: KeptCache.Version {
         KeptCache.Version(
             content: board.content, edges: board.edgeVersion, hiding: board.members.hidingVersion,
-            projectBans: leaderboard.account?.banned?.version,
+            projectBans: leaderboard.account?.banListVersion,
             clockOffset: leaderboard.form.definition.clockOffsetMilliseconds)
     }
 
     private func keptInWholeRanking() -> Kept {
-        if let cache = board.keptCache, cache.version == version { return cache.kept }
+        if let cache = board.states.keptCache, cache.version == version { return cache.kept }
         let kept = findKept(in: 0)
-        board.keptCache = KeptCache(kept, version: version)
+        board.states.keptCache = KeptCache(kept, version: version)
         return kept
     }
 
@@ -288,4 +288,8 @@ extension Leaderboard {
     func keepsLevelPlaces(in slot: SeasonSlot) -> Bool {
         form.hasParts && slot.isClosed && (self[slot.note.result]?.levels != nil || standingsRule(in: slot) != nil)
     }
+}
+
+extension Board {
+    func forgetKeptPlaces() { states.keptCache = nil }
 }

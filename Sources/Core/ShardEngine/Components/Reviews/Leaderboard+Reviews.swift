@@ -1,5 +1,4 @@
 import Leaderboards
-import RankTrees
 import ShardModel
 
 /// What scores and results need from a leaderboard's review notes, derived when they change or are loaded.
@@ -27,7 +26,7 @@ final class ReviewIndex {
 
 // Queries. None of them wakes a folded leaderboard, which has no reviews.
 extension Leaderboard {
-    private var reviewIndex: ReviewIndex? { hasNotes ? members.reviews : nil }
+    private var reviewIndex: ReviewIndex? { hasNotes ? members.states.reviewIndex : nil }
 
     /// The number of the latest flagged score. It never decreases.
     var reviewCount: Int { reviewIndex == nil ? 0 : members.notes.reviewCount }
@@ -63,26 +62,32 @@ extension Leaderboard {
 extension Leaderboard {
     /// Rebuilds the index after the notes were loaded or replaced.
     func indexReviews() {
-        members.reviews = nil
+        members.states.reviewIndex = nil
         guard !isPlainSet, members.notes.reviewRules != nil || members.notes.hasReviews else { return }
         indexRules()
         for (user, reviews) in Dictionary(grouping: members.notes.reviews(in: .open), by: \.user) {
-            members.reviews?.update(user, reviews)
+            members.states.reviewIndex?.update(user, reviews)
         }
     }
 
     func indexRules() {
-        let (index, stored) = (members.reviews ?? ReviewIndex(), members.notes.reviewRules ?? [])
+        let (index, stored) = (members.states.reviewIndex ?? ReviewIndex(), members.notes.reviewRules ?? [])
         index.checker = RuleChecker(stored, column: rules.first, replacing: index.checker)
         index.hasRules = !stored.isEmpty
-        members.reviews = index
+        members.states.reviewIndex = index
     }
 
     /// Hides exactly the players whom the reviews hide, after a draft has taken over the notes.
     func adoptReviews() {
         indexReviews()
-        guard members.reviews != nil else { return }
+        guard members.states.reviewIndex != nil else { return }
         let reviews = members.notes.reviews(in: .open) + members.notes.reviews(in: .hidden)
         for user in members.hiddenNames + reviews.filter(\.hides).map(\.user) { setMarks(marks(of: user), of: user) }
     }
+}
+
+extension Members {
+    @inline(__always)
+    var ruleChecker: RuleChecker? { states.reviewIndex?.checker }
+    var reviewBytes: Int { states.reviewIndex?.memoryBytes ?? 0 }
 }

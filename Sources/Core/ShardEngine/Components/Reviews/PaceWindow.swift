@@ -83,3 +83,9 @@ final class PaceWindow {
         }
     }
 }
+
+extension Leaderboard {
+    func prefetchPace(of slots: UnsafeMutableBufferPointer<UInt32>) {
+        if let pace = members.ruleChecker?.pace { for slot in slots { pace.prefetch(slot) } }
+    }
+}

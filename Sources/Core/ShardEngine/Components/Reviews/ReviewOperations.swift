@@ -38,8 +38,8 @@ struct ReviewOperation: SimpleOperation, FieldCoded {
         }
         let members = leaderboard.members
         members.hidingVersion &+= 1
-        if members.reviews == nil { leaderboard.indexRules() }
-        members.reviews?.update(review.user, members.notes.reviews(of: review.user))
+        if members.states.reviewIndex == nil { leaderboard.indexRules() }
+        members.states.reviewIndex?.update(review.user, members.notes.reviews(of: review.user))
     }
 
     static let layout = Layout(Self.init, .fixed(\.leaderboard), .enumCase(\.change), .value(\.review))

@@ -31,7 +31,7 @@ extension Reviews {
 
     /// Applies `pace` to a score that isn't entered now. A review shows the player's entry, since the score has no verdict.
     func checkPace(of operation: SubmissionOperation, in whole: Leaderboard, _ record: inout RecordBuilder) {
-        guard let checker = whole.members.reviews?.checker, let pace = checker.pace else { return }
+        guard let checker = whole.members.ruleChecker, let pace = checker.pace else { return }
         let (member, now) = (whole.members.table.find(operation.user), record.time)
         let findings = checker.findings(for: operation, by: member, in: whole.allTime, at: now, kinds: [.pace]).map {
             RuleChecker.Finding(
@@ -43,7 +43,7 @@ extension Reviews {
 
     /// Whether a score would hide a player who is visible.
     func wouldHide(_ operation: SubmissionOperation, in leaderboard: Leaderboard, at now: Timestamp) -> Bool {
-        guard let checker = leaderboard.members.reviews?.checker, checker.canHide else { return false }
+        guard let checker = leaderboard.members.ruleChecker, checker.canHide else { return false }
         let member = leaderboard.members.table.find(operation.user)
         if let member, leaderboard.members.isHidden(member) { return false }
         return findings(of: checker, for: operation, by: member, in: leaderboard, at: now)
@@ -89,7 +89,7 @@ extension Reviews {
 
     /// The parts to load before a score, because a rule may hide its player in all of them.
     func missingForRules(of leaderboard: Leaderboard) -> [MissingPiece] {
-        guard shard.hasStored, leaderboard.hasNotes, let checker = leaderboard.members.reviews?.checker,
+        guard shard.hasStored, leaderboard.hasNotes, let checker = leaderboard.members.ruleChecker,
             checker.canHide,
             checker.partsLoadedAt != shard.bookkeeping.evictionCount
         else { return [] }

@@ -72,7 +72,7 @@ package struct Reviews {
         }
         log(.store, review, in: leaderboard, &record)
         updateHiding(of: review.user, in: leaderboard, &record)
-        if review.rule.kind == .pace, let pace = members.reviews?.checker?.pace {
+        if review.rule.kind == .pace, let pace = members.ruleChecker?.pace {
             if let member = members.find(review.user) { pace.reset(member) }
             pace.reset(newcomer: review.user)
         }
@@ -126,7 +126,7 @@ package struct Reviews {
     func keepChecker(ofEvicted leaderboard: Leaderboard) -> Int {
         // A leaderboard that moves away and back gets its number again.
         state.evictedCheckers[leaderboard.number] = nil
-        guard leaderboard.hasNotes, let checker = leaderboard.members.reviews?.checker, let pace = checker.pace,
+        guard leaderboard.hasNotes, let checker = leaderboard.members.ruleChecker, let pace = checker.pace,
             pace.hasScores(at: shard.time)
         else { return 0 }
         state.evictedCheckers[leaderboard.number] = checker
@@ -135,7 +135,7 @@ package struct Reviews {
 
     func returnChecker(to leaderboard: Leaderboard) {
         guard let checker = state.evictedCheckers.removeValue(forKey: leaderboard.number) else { return }
-        leaderboard.members.reviews?.checker = checker
+        leaderboard.members.states.reviewIndex?.checker = checker
     }
 
     func dropIdleCheckers(at now: Timestamp) {

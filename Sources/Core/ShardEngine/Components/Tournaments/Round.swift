@@ -158,4 +158,23 @@ extension Leaderboard {
         else { return nil }
         return .season(leaderboard: number, window: rules.window, season: seat.season)
     }
+
+    /// An event is named after its local start time, and players may join it before it is stored. It keeps the name under
+    /// which they joined if its start or the time zone rules change meanwhile.
+    func asJoined(_ season: Season, of window: WindowDefinition) -> Season {
+        guard form.isTournament, case .fixed = window.schedule else { return season }
+        if let id = members.notes[Note.seasonID(ofEvent: window.name)] {
+            return Season(id: String(decoding: id, as: UTF8.self), start: season.start, end: season.end)
+        }
+        guard let zone = window.calendar?.timeZone, zone != .utc else { return season }
+        let start = zone.local(at: season.start).asUTC
+        for quarters in [0] + Array(-12...12) {
+            let local = CivilTime(start.advanced(by: .seconds(900 * quarters)))
+            let id = "\(local.date)T\(local.timeOfDay)"
+            if self[SeasonNote(window: window.name, season: id).field] != nil {
+                return Season(id: id, start: season.start, end: season.end)
+            }
+        }
+        return season
+    }
 }

@@ -288,15 +288,15 @@ extension Leaderboard {
     }
 
     var runCheck: RunCheck {
-        if let check = members.runCheck { return check }
+        if let check = members.states.runCheck { return check }
         let check = RunCheck()
-        members.runCheck = check
+        members.states.runCheck = check
         return check
     }
 
     /// Call this when entries may have moved up or gone, or a run has stopped waiting.
     func recheckRuns() {
-        guard !isPlainSet, !isResting, let check = members.runCheck else { return }
+        guard !isPlainSet, !isResting, let check = members.states.runCheck else { return }
         (check.search.isWanted, check.sweep.isWanted, check.release.isWanted) = (true, true, true)
         enlist()
     }
@@ -306,13 +306,17 @@ extension Leaderboard {
         guard hasNotes, kind == .leaderboard, let letter = members.notes.firstKey(from: Note.unverifiedScores)?.first,
             letter <= Note.overtimes[0] || members.notes.contains(prefix: Note.withheldResults)
         else { return nil }
-        guard let check = members.runCheck, check.winners.isEmpty else { return createdAt }
+        guard let check = members.states.runCheck, check.winners.isEmpty else { return createdAt }
         return min(check.search.due, check.sweep.due, check.release.due).orNil
     }
 
     /// Whether a run may become pending or a result be released, even if that waits for the end of a rest.
     var awaitsRunCheck: Bool {
-        guard nextRunCheck != nil, let check = members.runCheck else { return false }
+        guard nextRunCheck != nil, let check = members.states.runCheck else { return false }
         return min(check.search.due, check.release.due) != .never
     }
+}
+
+extension Members {
+    func dropRunCheck() { states.runCheck = nil }
 }

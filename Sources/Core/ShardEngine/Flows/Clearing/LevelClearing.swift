@@ -59,7 +59,7 @@ package struct LevelClearing {
             if part.allTime.count > 0 { return }
         }
         shard.setNote(id.clearingNote, nil, in: whole, &record)
-        whole.recheckRuns()
+        whole.recheck()
     }
 
     /// Closes the seasons of a part that must not change any more.

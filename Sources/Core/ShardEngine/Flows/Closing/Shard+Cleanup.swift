@@ -1,21 +1,8 @@
 import RankTrees
 
-// Dropping a season frees its attachments, and the names of expired members that only it needed. In a large leaderboard
-// that takes too long for one step. So the owner first logs a note, and while the note exists, a drop leaves both to a
-// *cleanup*: due work that logs what each step frees, and finally removes the note.
 extension Shard {
     private static let cleanupLinkCountMax = 512
     private static let cleanupByteCountMax = 16 << 10
-
-    /// Call this before dropping a season.
-    func startCleanupIfLarge(of leaderboard: Leaderboard, into record: inout RecordBuilder) {
-        let members = leaderboard.members
-        let size = max(members.hasDays ? members.table.slotCapacity : 0, members.attachments?.serials.count ?? 0)
-        guard size > Leaderboard.ExpiryScan.stepCountMax, !leaderboard.isCleaningUp else {
-            return
-        }
-        setNote(Note.cleanup, [], in: leaderboard, &record)
-    }
 
     /// Takes the next step if the record has room. Returns 1 if a cleanup was under way, otherwise 0.
     func continueCleanup(of leaderboard: Leaderboard, into record: inout RecordBuilder) -> Int {
@@ -36,16 +23,7 @@ extension Shard {
     }
 }
 
-extension Note {
-    /// An empty note that exists during a cleanup.
-    static let cleanup: [UInt8] = [0xA7]
-}
-
 extension Leaderboard {
-    var isCleaningUp: Bool {
-        hasNotes && (members.hasDays || members.attachments != nil) && members.notes[Note.cleanup] != nil
-    }
-
     /// Continues the search for members to forget, and returns their names. The last one may exceed the limit.
     fileprivate func nextDeparted(byteCountMax: Int) -> [[UInt8]] {
         let (members, ranking) = (members, allTime.ranking)

@@ -45,7 +45,7 @@ struct EntryExpiry: TimedWork {
 
     func step(in leaderboard: Leaderboard, into record: inout RecordBuilder) -> Int {
         let count = shard.removeExpired(from: leaderboard, into: &record)
-        if count > 0, leaderboard.kind.isPart { shard.inMemory(shard.whole(of: leaderboard.key))?.recheckRuns() }
+        if count > 0, leaderboard.kind.isPart { shard.inMemory(shard.whole(of: leaderboard.key))?.recheck() }
         return count
     }
 }

@@ -1,5 +1,4 @@
 import Leaderboards
-import RankTrees
 package import ShardModel
 
 // Users of a project, in all its leaderboards. Each shard is told separately, and repeating it changes nothing.
@@ -38,7 +37,6 @@ extension Shard {
     func apply(_ operation: UserOperation) {
         let account = account(of: operation.project)
         let isBanned = operation.kind == .ban
-        if isBanned, account.banned == nil { account.banned = BannedUsers() }
         isDirty = true
         if operation.kind == .erase {
             let user = Array(operation.user)
@@ -46,7 +44,7 @@ extension Shard {
                 adoptions.apply(.moderate(key, PlayerCase(user: user)))
             }
         }
-        guard account.banned?.set(isBanned, operation.user) == true else { return }
+        guard account.setBanned(isBanned, operation.user) else { return }
         for case .resident(let leaderboard) in leaderboards.values where leaderboard.key.project == operation.project {
             if leaderboard.isPlainSet {
                 adoptions.noteHiding(of: operation.user, in: leaderboard)

@@ -67,7 +67,7 @@ extension Shard {
             var entry = BoardView.entry(
                 slot, rank: view.ranking(in: board).rank(of: slot, in: board), metadata, in: board)
             if view.isDueSnapshot { entry.reduceToSnapshot() }
-            if board.totals == nil { entry.display = leaderboard.form.definition.display(of: entry.score) }
+            if view.standingsColumn == nil { entry.display = leaderboard.form.definition.display(of: entry.score) }
             return entry
         }
         return (entries, view.total, view.season)

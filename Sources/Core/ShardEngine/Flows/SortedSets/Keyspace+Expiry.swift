@@ -38,7 +38,7 @@ extension Keyspace {
                 shard.values.carryOut(ValueOperation(store: store.number, id: key.id, change: .remove), into: &record)
             }
         }
-        store.findNextExpiry()
+        store.findNextValueDeadline()
         return ids.count
     }
 }

@@ -45,6 +45,7 @@ struct Lookahead {
                 leaderboard.prefetch(
                     bytes, names: UnsafeBufferPointer(names),
                     scores: { column.bits(of: submissions[first + $0].score) }, into: found)
+                leaderboard.prefetchPace(of: found)
                 for place in found.indices { slots[place] = found[place] }
             }
         }

@@ -29,7 +29,7 @@ extension Shard {
         let defersReceipt = hasParts && !operation.requestKey.isEmpty
         let requestKey = operation.requestKey
         if defersReceipt { operation.requestKey = UnsafeRawBufferPointer(start: nil, count: 0) }
-        if mayHaveNotes, !leaderboard.kind.isPart, let checker = leaderboard.members.reviews?.checker {
+        if mayHaveNotes, !leaderboard.kind.isPart, let checker = leaderboard.members.ruleChecker {
             try reviews.enter(
                 operation, checkedBy: checker, into: leaderboard, known: known, outcome: &outcome, &record)
         } else {

@@ -1,5 +1,4 @@
 import Leaderboards
-import RankTrees
 import ShardModel
 
 // Room in the record for commands that write to many rankings.
@@ -43,7 +42,7 @@ extension Shard {
             }
             count += whole.noteCountMax(partCount: parts.count) * (Int(submission.user.count) + Self.noteByteCount)
             if whole.draft != nil { count += score * parts.count }
-            if whole.members.reviews != nil, !parts.isEmpty { count += 6 * Int(submission.attributes.count) }
+            if whole.reviewSummary != nil, !parts.isEmpty { count += 6 * Int(submission.attributes.count) }
             for key in [whole.key] + parts.map(\.key) {
                 let own = inMemory(key)
                 if own !== whole, seen.insert([key.id]).inserted {
@@ -163,7 +162,7 @@ extension Shard {
 extension Leaderboard {
     /// How many short operations one score can bring.
     fileprivate func noteCountMax(partCount: Int) -> Int {
-        let reviews = members.reviews?.checker == nil ? 0 : 2 * ReviewRule.Kind.allCases.count + 1
+        let reviews = members.ruleChecker == nil ? 0 : 2 * ReviewRule.Kind.allCases.count + 1
         let marks = reviews > 0 || members.hasMarks ? partCount : 0
         return 1 + reviews + marks + form.definition.contest.groups.count + (form.isTournament ? 5 : 0)
     }

@@ -42,7 +42,7 @@ package struct LeaderboardLoader: Sendable {
         leaderboard.members.countsValues = manifest.countsValues
         // Notes have the order of boards that differ from the definition.
         try readNotes(of: leaderboard, manifest)
-        leaderboard.restoreDraft()
+        Components.didLoadNotes(of: leaderboard)
         var restorations = [BoardRestoration(leaderboard.allTime, manifest.allTime, members: manifest.memberSlots)]
         var slots = manifest.seasons.map(\.slot)
         for (index, season) in manifest.seasons.enumerated() where !season.isClosed {
@@ -70,10 +70,8 @@ package struct LeaderboardLoader: Sendable {
         }
         leaderboard.deadline = manifest.deadline
         guard leaderboard.members.notes.content == manifest.noteContent else { throw .contentDiffers("notes") }
-        try restoreAttachments(of: leaderboard.members, manifest)
-        leaderboard.findNextSettling()
-        leaderboard.indexReviews()
         leaderboard.findNextExpiry()
+        try Components.didLoad(leaderboard, from: manifest)
         try restoreSize(of: leaderboard, stored.size)
         leaderboard.stored = manifest.pieces(serial: stored.manifest)
         leaderboard.isClean = true

@@ -144,7 +144,7 @@ extension Shard {
         for part in snapshot.parts {
             part.endSnapshot()
             part.leaderboard.stored = part.pieces
-            if let store = part.leaderboard.members.attachments, !part.leaderboard.hasLeft {
+            if let store = Components.attachedPieces(of: part.leaderboard.members), !part.leaderboard.hasLeft {
                 store.completeCheckpoint()
                 part.leaderboard.enlist()
             }
@@ -186,10 +186,11 @@ extension Shard {
 
 extension Leaderboard {
     func entry(manifest: UInt64) -> StoredLeaderboard {
-        StoredLeaderboard(
+        var stored = StoredLeaderboard(
             number: number, key: key, kind: kind.policy.isListed ? .clientKey : kind, manifest: manifest,
-            nextDue: nextDue, deadline: deadline, size: countedSize, reviews: reviewSummary,
-            runBacklog: runBacklog?.encoded)
+            nextDue: nextDue, deadline: deadline, size: countedSize)
+        Components.summarize(self, in: &stored)
+        return stored
     }
 
     /// Pieces of an abandoned checkpoint. Some may already be stored, but nothing will refer to them.
@@ -223,7 +224,7 @@ extension Leaderboard {
         manifest.countsValues = members.countsValues
         members.snapshot!.notes = members.notes.takeChanged(since: stored?.entryChunks ?? [], nextSerial: &nextSerial)
         (manifest.noteChunks, manifest.noteContent) = (members.notes.serials, members.notes.content)
-        if let store = members.attachments {
+        if let store = Components.attachedPieces(of: members) {
             members.snapshot!.notes += store.takeUnstored(nextSerial: &nextSerial)
             manifest.attachments = store.serials
         }

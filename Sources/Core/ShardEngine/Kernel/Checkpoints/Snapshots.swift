@@ -64,10 +64,10 @@ extension Board {
         return true
     }
 
-    /// Call this before changing or removing an entry. Checkpoints and exports in progress may need the old one.
+    /// Call this before changing or removing an entry. Checkpoints and components may need the old one.
     @inline(__always)
     func willChange(_ slot: UInt32) {
-        if exports != nil { preserveForExports(slot) }
+        Components.willChange(slot, in: self)
         touch(slot)
     }
 }

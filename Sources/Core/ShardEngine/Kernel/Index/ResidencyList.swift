@@ -100,8 +100,8 @@ extension Leaderboard {
     func join(_ account: UsageAccount) {
         self.account = account
         // The numbers were those of another shard.
-        if let members = awake?.members { (members.parts, members.runCheck) = (nil, nil) }
-        if let members = awake?.members { members.levelIndexes = [] }
+        awake?.members.parts = nil
+        Components.didMove(self)
         share(account.shared(form))
         enlist()
     }

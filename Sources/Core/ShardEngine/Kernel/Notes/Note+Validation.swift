@@ -34,17 +34,6 @@ extension Note {
     }
 }
 
-extension ValueNote {
-    fileprivate static func validate(_ value: Notes.Bytes, forKey key: Notes.Bytes) throws(ByteReader.Problem) {
-        if key.starts(with: heads) || key.starts(with: hiddenHeads) {
-            if ValueHead(value) == nil { throw .invalid("head of a value") }
-        } else if key.elementsEqual(totals) {
-            var reader = ByteReader(value)
-            _ = try (reader.readCount(), reader.readVarint())
-        }
-    }
-}
-
 extension NotePage {
     /// Why a stored page can't be read. Nil if it can.
     static func problem(in bytes: Bytes, holdsValues: Bool) -> ByteReader.Problem? {
@@ -53,7 +42,7 @@ extension NotePage {
             while !reader.isAtEnd {
                 let (key, value) = try (reader.readRun(), reader.readRun())
                 if holdsValues {
-                    try ValueNote.validate(value, forKey: key)
+                    try Components.validate(value: value, forKey: key)
                 } else {
                     try Note.validate(Array(value), forKey: Array(key))
                 }

@@ -29,10 +29,6 @@ final class Board {
     var touchCount: UInt64 = 0
     /// The chunks stored so far by a checkpoint in progress, with their serial numbers.
     var snapshot: BoardSnapshot?
-    /// Nil unless exports are in progress.
-    var exports: [FrozenRanking]?
-    /// Use `Leaderboard.overlay`, which keeps it current.
-    var overlay: SetOverlay?
 
     var updatedAt = PagedColumn<Int64>(absent: 0)
     /// No entry has a later time.
@@ -47,19 +43,15 @@ final class Board {
     var hasNamelessTies = false
     /// Nil unless `SeasonsByMember` lists its entries.
     var listing: SeasonsByMember.Listing?
-    var keptCache: SeasonPlaces.KeptCache?
     /// Copies of this board for due snapshots, by window. Only a cache.
     var copies: [String: BoardCopy] = [:]
-    /// Nil unless standings are derived from it.
-    var observers: [SlotQueue]?
-    /// Nil unless it holds standings, whose scores and order these decide.
-    var totals: PlayerTotals?
+    var states = BoardStates()
     private var freeSlots: [UInt32] = []
     private var metadataBytes = 0
 
     init(window: String?, season: Season, closesAt: Timestamp, rules: BoardRules, members: Members) {
         isDraft = window?.isDraftWindow == true
-        self.window = isDraft ? window.flatMap { $0 == Draft.allTime.window ? nil : $0.otherSide } : window
+        self.window = isDraft ? window.flatMap { $0 == "".otherSide ? nil : $0.otherSide } : window
         isAllTime = self.window == nil
         self.season = season
         self.closesAt = closesAt
@@ -77,7 +69,8 @@ final class Board {
     var metadataByteCount: Int { metadataBytes - 64 * metadata.count }
 
     var memoryBytes: Int {
-        ranking.memoryBytes + slices.reduce(overlay?.memoryBytes ?? 0) { $0 + $1.memoryBytes } + updatedAt.memoryBytes
+        ranking.memoryBytes + slices.reduce(Components.memoryBytes(of: self)) { $0 + $1.memoryBytes }
+            + updatedAt.memoryBytes
             + further.memoryBytes
             + memberOfSlot.memoryBytes + slotOfMember.memoryBytes + metadataBytes + freeSlots.capacity * 4 + 512
     }
@@ -95,7 +88,7 @@ final class Board {
 
     @inline(__always)
     func score(of slot: UInt32, key: UInt64) -> Score {
-        if !rules.hasOneColumn, let totals { return totals.score(of: slot) }
+        if !rules.hasOneColumn, let derived = Components.derivedScore(of: slot, in: self) { return derived }
         var score = Score()
         score.append(bits: rules.coding.bits(ofKey: key), type: rules.first.type)
         for index in 1..<max(rules.columns.count, 1) {
@@ -166,8 +159,6 @@ final class Board {
             placed = Placed(slot: slot, rank: placesAreRanks ? Rank(index: index) : rank(of: slot))
             countRow()
         }
-        overlay?.noteChange(of: placed.slot)
-        notifyObservers(of: placed.slot)
         if rules.keepsTimes {
             updatedAt[Int(placed.slot)] = content.at.milliseconds
             latestTime = max(latestTime, content.at.milliseconds)
@@ -175,7 +166,7 @@ final class Board {
         if let metadata = content.metadata, !metadata.isEmpty || !self.metadata.isEmpty {
             members.size.storedBytes += copyMetadata(metadata, to: placed.slot)
         }
-        if members.attachments != nil { updateAttachment(at: placed.slot, isKept: content.metadata == nil) }
+        Components.didEnter(placed.slot, in: self, keepingMetadata: content.metadata == nil)
         self.content += hash(of: placed.slot, nameHash: nameHash, key: key, time: updatedAt[Int(placed.slot)])
         if placesAreRanks {
             noteChange(at: placed.rank.number - 1)
@@ -208,7 +199,7 @@ final class Board {
         let nameHash = members.table.hash(of: name)
         let placed = ranking.forest.place(slot, key: key, in: 0) { members.isName(of: $0, before: name) }
         guard let placed else { return nil }
-        overlay?.noteChange(of: slot)
+        Components.didEnter(slot, in: self, keepingMetadata: true)
         noteChange(at: placed.outcome.newRank)
         if let oldRank = placed.outcome.oldRank { noteChange(at: oldRank) } else { countRow() }
         if let oldKey = placed.oldKey { content -= Self.hash(nameHash: nameHash, key: oldKey, time: 0) }
@@ -242,9 +233,9 @@ final class Board {
 
     private func moveInSlices(_ slot: UInt32, key: UInt64, _ placement: RankForest.Placement) {
         for slice in slices where slice.forest.contains(slot) {
-            slice.groups?.count(slot, isLeaving: true, in: slice)
+            Components.willLeave(slot, slice)
             slice.forest.update(slot, key: key, placing: placement)
-            slice.groups?.count(slot, isLeaving: false, in: slice)
+            Components.didJoin(slot, slice)
         }
     }
 
@@ -279,7 +270,7 @@ final class Board {
     func setHidden(_ isHidden: Bool, _ member: UInt32) {
         guard let slot = slot(of: member) else { return }
         edgeVersion &+= 1
-        notifyObservers(of: slot)
+        Components.willRerank(slot, in: self)
         for ranking in [ranking] + slices {
             if isHidden { ranking.hide(slot, in: self) } else { ranking.show(slot, in: self) }
         }
@@ -288,15 +279,13 @@ final class Board {
     /// Removes a member's entry. Returns false if there is none.
     func remove(_ member: UInt32) -> Bool {
         guard let slot = slot(of: member) else { return false }
-        if members.attachments != nil { setAttachmentLink(nil, at: slot) }
         edgeVersion &+= 1
         content -= hash(of: slot)
         willChange(slot)
         for slice in slices where slice.forest.contains(slot) { slice.remove(slot, in: self) }
         ranking.remove(slot, in: self)
         countRow(-1)
-        overlay?.noteChange(of: slot)
-        overlay?.checker?.pace?.reset(slot)
+        Components.didRemove(slot, from: self)
         members.size.storedBytes += setMetadata(nil, of: slot)
         if isAllTime {
             members.firstDepartureDay = 0
@@ -361,7 +350,7 @@ final class Board {
     /// Compares the columns after the first. Two entries with the same key may differ in them.
     func compareFurther(_ left: UInt32, _ right: UInt32) -> Int {
         if rules.hasOneColumn { return 0 }
-        if let totals { return totals.compare(left, right) }
+        if let order = Components.derivedOrder(left, right, in: self) { return order }
         for index in 1..<rules.columns.count {
             let leftKey = rules.columns[index].key(ofBits: further[furtherIndex(left, index)])
             let rightKey = rules.columns[index].key(ofBits: further[furtherIndex(right, index)])
@@ -410,13 +399,5 @@ final class Board {
         hasher.combine(key)
         hasher.combine(UInt64(bitPattern: time))
         return hasher.finalize()
-    }
-}
-
-extension Board {
-    var isBeingExported: Bool { exports?.isEmpty == false }
-
-    func discardExports() {
-        for export in exports ?? [] { export.discard() }
     }
 }

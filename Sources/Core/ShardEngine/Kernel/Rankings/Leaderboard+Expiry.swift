@@ -1,6 +1,5 @@
 import Leaderboards
 import RankTrees
-import ShardModel
 
 // Entries that expire, because their members have sent no score for some days.
 //
@@ -58,11 +57,6 @@ extension Leaderboard {
         awake?.members.expiryScan = ExpiryScan()
         let slots = form.expires ? openSeasonsWithGrace : []
         nextExpiry = form.expires ? players.map { expiry(of: $0, waitingFor: slots) }.min() : nil
-        guard kind == .valueStore else { return }
-        members.notes.forEachDeadline { deadline, _ in
-            nextExpiry = deadline
-            return false
-        }
     }
 
     /// Progress of the search for expired entries.
@@ -133,8 +127,7 @@ extension Leaderboard {
         members.size.storedBytes -= seasons[index].entryCount * rules.entryBytes + metadataBytes
         let prefix = seasons[index].note.prefix
         changeNotes { $0.removeAll(withPrefix: prefix) }
-        if isCleaningUp { members.abandonAttachments(in: seasons[index].name) }
-        removeSeason(at: index)
+        removeSeason(at: index, isDeferred: isCleaningUp)
         if isCleaningUp { members.nextToCleanUp = 0 } else { forgetDeparted() }
     }
 
@@ -144,7 +137,7 @@ extension Leaderboard {
         guard members.hasDays, draftSlotCount == 0 else { return nil }
         let oldest = earliestClosedEnd
         // A replay may have put them into any season that was sealed by then.
-        let exchangeDay = self[Note.lastExchange]?.at.day ?? 0
+        let exchangeDay = Components.lastReranking(of: self)?.day ?? 0
         // A season that ended later was open on that day, and has lost the entry as well.
         let isGone = { (day: UInt16) in Timestamp(day: max(Int(day), exchangeDay) + 1) <= oldest }
         return isGone(members.firstDepartureDay) ? isGone : nil

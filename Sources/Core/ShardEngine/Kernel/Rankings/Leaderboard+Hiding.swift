@@ -38,7 +38,7 @@ extension Leaderboard {
         members.setMark(new, of: member)
         guard (old == 0) != (new == 0) else { return true }
         allTime.setHidden(new != 0, member)
-        recheckRuns()
+        recheck()
         for slot in slots(withEntryOf: member, includingClosed: true) { slot.board?.setHidden(new != 0, member) }
         return true
     }
@@ -51,7 +51,7 @@ extension Leaderboard {
     /// Adds a member. A user whom the project has banned is hidden from the beginning.
     func addMember(named name: UnsafeRawBufferPointer) -> UInt32 {
         let member = members.member(named: name)
-        if let banned = account?.banned, banned.contains(name) {
+        if let account, Components.isBanned(name, by: account) {
             members.setMark((members.marks[member] ?? 0) | HidingReason.project.rawValue, of: member)
         }
         return member

@@ -9,7 +9,6 @@ extension Leaderboard {
         into slots: UnsafeMutableBufferPointer<UInt32>
     ) {
         members.table.find(bytes, at: names, into: slots)
-        if let pace = members.reviews?.checker?.pace { for slot in slots { pace.prefetch(slot) } }
         guard form.windowNames.isEmpty, form.rules.dimensionCount == 0 else {
             allTime.prefetch(UnsafeBufferPointer(slots), scores)
             guard let open = members.openSeasons else { return }

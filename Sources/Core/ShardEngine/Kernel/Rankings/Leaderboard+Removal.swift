@@ -46,7 +46,7 @@ extension Leaderboard {
 
     private func removeFromOpenBoards(_ member: UInt32) -> Bool {
         var wasThere = allTime.remove(member)
-        recheckRuns()
+        recheck()
         for slot in slots(withEntryOf: member) {
             if let board = slot.board, board.remove(member) { wasThere = true }
         }
@@ -73,9 +73,8 @@ extension Board {
     /// it, stay.
     func leaveOut(_ member: UInt32) {
         guard let slot = slot(of: member) else { return }
-        // The row has already lost its name.
-        for export in exports ?? [] { export.discard() }
-        if members.keepsPlaces(member) { return keepPlace(at: slot) }
+        Components.didLoseName(in: self)
+        if Components.keepsPlaces(of: member, in: members) { return keepPlace(at: slot) }
         edgeVersion &+= 1
         content -= hash(of: slot)
         touch(slot)

@@ -32,7 +32,7 @@ extension Leaderboard {
         // Contests, long names and removed or hidden members are rare, so they aren't folded.
         guard members.table.slotCapacity <= Self.restingSlotsMax, members.withdrawn.isEmpty, !members.hasMarks,
             members.notes.pageCount <= (kind == .legacyValue ? 1 : 0), members.notes.byteCount <= NotePage.byteCountMax,
-            !members.table.hasUnusualNames, allTime.overlay?.checker?.pace == nil,
+            !members.table.hasUnusualNames, Components.mayFold(self),
             (0..<rules.dimensionCount).allSatisfy({ members.valueCount(dimension: $0) <= Self.restingSlotsMax })
         else { return false }
         let rows = seasonSlots.reduce(allTime.count) { $0 + ($1.isFolded ? $1.board?.count ?? 0 : 0) }

@@ -164,7 +164,7 @@ extension Leaderboard {
         allTime.move(member, toValue: number, ofDimension: dimension)
         let stays = form.definition.staysInSeason(form.definition.dimensions[dimension])
         for season in openSlots(withEntryOf: member)
-        where !isLocked(original(of: season), dimension: dimension, at: time) {
+        where !Components.isLocked(season, dimension: dimension, at: time, in: self) {
             guard let board = season.board, let slot = board.slot(of: member) else { continue }
             // A legacy draft's past seasons are open while it is filled, though they were final when the change came.
             if isLegacyDraft, let window = form.definition.windows.first(where: { $0.name == season.window }),

@@ -51,12 +51,11 @@ final class Leaderboard {
     var keptPages = KeptPages()
     /// Time of the last command: the least recently used leaderboards are evicted first.
     var lastUse: Timestamp
-    /// The other side of a replay, as the notes describe it.
-    var draft: Draft?
     /// The pieces stored by the last checkpoint. Nil before the first.
     var stored: StoredPieces?
     /// Nothing has changed since the last checkpoint.
     var isClean = false
+    var states = LeaderboardStates()
 
     init(
         number: UInt32, key: LeaderboardKey, seed: UInt64, definition: LeaderboardDefinition, createdAt: Timestamp,
@@ -177,9 +176,7 @@ final class Leaderboard {
     /// Takes the place of another leaderboard, with its name.
     func rename(to key: LeaderboardKey, createdAt: Timestamp) {
         members.size.storedBytes += StoredBytes.ofLeaderboard(key) - StoredBytes.ofLeaderboard(self.key)
-        allTime.overlay = nil
-        draft?.abandonFill()
-        members.runCheck = nil
+        Components.didMove(self)
         self.key = key
         self.createdAt = createdAt
         kind = KeyKind(key, form.definition)
@@ -193,10 +190,14 @@ final class Leaderboard {
         share(account?.shared(form) ?? form)
         updatedAt = time
         awakeMembers?.priceValues(by: form)
-        recheckRuns()
+        recheck()
         forgetCachedSeasons()
         if definition.expiry != old.expiry || definition.windows != old.windows { restartExpiryScan(at: time) }
     }
+
+    /// Has timed work look again at whatever waits for a place or a prize. Call this when entries may have moved up or
+    /// gone, or a hold has ended.
+    func recheck() { Components.recheck(self) }
 
     // MARK: Seasons
 
@@ -219,7 +220,7 @@ final class Leaderboard {
 
     /// A board for a season, in the order that the notes give it.
     func emptyBoard(for slot: SeasonSlot) -> Board {
-        let rules = rules(window: slot.window, season: slot.season.id)
+        let rules = Components.rules(window: slot.window, season: slot.season.id, of: self) ?? rules
         return Board(window: slot.window, season: slot.season, closesAt: slot.closesAt, rules: rules, members: members)
     }
 
@@ -298,10 +299,11 @@ final class Leaderboard {
         if let board = seasons[index].board, board.memoryBytes >= Allocator.largeByteCount { Allocator.free(board) }
     }
 
-    func removeSeason(at index: Int) {
-        recheckRuns()
+    /// - Parameter isDeferred: whether a cleanup will free what belongs to it
+    func removeSeason(at index: Int, isDeferred: Bool = false) {
+        recheck()
         freeBoard(at: index)
-        members.removeAttachments(in: seasons[index].name)
+        Components.willRemove(seasons[index], from: self, isDeferred: isDeferred)
         members.seasonIndex?.remove(index, of: seasonSlots)
         members.seasonCounts.count(seasonSlots[index], -1)
         if !seasons.remove(at: index) { members.seasonIndex = nil }
@@ -311,7 +313,7 @@ final class Leaderboard {
         seasons[index].chunks = chunks
         seasons[index].stored = stored
         // A board takes kilobytes even with few entries, and a sealed season pays only for its slot.
-        guard members.seasonCounts.all > 64, draft == nil, seasons[index].isClosed,
+        guard members.seasonCounts.all > 64, !Components.needsSealedSeasons(of: self), seasons[index].isClosed,
             let board = seasons[index].board, board.count < 32
         else { return }
         setBoard(nil, at: index)

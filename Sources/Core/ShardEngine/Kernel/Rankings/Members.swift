@@ -1,5 +1,4 @@
 internal import CIntrinsics
-internal import Leaderboards
 import RankTrees
 
 /// The members of one leaderboard: their names, shared by all its boards, and their values of its dimensions.
@@ -21,8 +20,6 @@ final class Members {
     var size = LeaderboardSize()
     /// Withdrawn members who may still have entries in stored sealed seasons: the hash of their former name by slot.
     private(set) var withdrawn: [UInt32: UInt64] = [:]
-    /// The notes of erased members that have been read, by slot.
-    var erasedCache: [UInt32: ErasedMember] = [:]
     /// Why members are hidden, by slot: the bits of `HidingReason`. Those who aren't hidden are missing.
     private(set) var marks: [UInt32: UInt8] = [:]
     /// Whether anyone is hidden. A stored property, since every change of an entry asks for it.
@@ -40,14 +37,6 @@ final class Members {
     var nextToCleanUp: UInt32 = 0
     /// Stored here, so that a folded leaderboard pays nothing for them.
     var notes = Notes()
-    /// When the first promise among the notes is overdue.
-    var nextSettling: Timestamp?
-    /// Nil unless the notes have review rules or reviews.
-    var reviews: ReviewIndex?
-    /// Nil unless this node has checked unverified entries.
-    var runCheck: RunCheck?
-    /// Nil unless an entry has had an attachment.
-    var attachments: AttachmentStore?
     /// Nil unless this node has changed the notes of a player directory.
     var renames: RenameJournal?
     /// The last result of `Leaderboard.openSeasons`, until seasons or windows change.
@@ -55,13 +44,11 @@ final class Members {
     /// Nil until a leaderboard with many seasons looks one up.
     var seasonIndex: SeasonIndex?
     var parts: KnownParts?
-    var levelIndexes: [LevelIndex] = []
-    /// Increases when a note about a level changes. Not stored.
-    var levelVersion: UInt64 = 0
     /// Counts the seasons that changes of dimension values have visited. Not stored.
     var seasonWork = 0
     /// During a checkpoint: the chunks written so far, with their serials.
     var snapshot: MemberSnapshot?
+    var states = MemberStates()
 
     init(seed: UInt64, dimensionCount: Int) {
         table = MemberTable(seed: seed)
@@ -70,13 +57,11 @@ final class Members {
     }
 
     var memoryBytes: Int {
-        let attachmentBytes: Int = attachments?.memoryBytes ?? 0
         let journalBytes: Int = renames?.memoryBytes ?? 0
         let indexBytes: Int = seasonIndex?.byMember?.memoryBytes ?? 0
-        let levelBytes: Int = levelIndexes.reduce(0) { $0 + $1.memoryBytes }
-        let valueBytes: Int = dictionaries.reduce(levelBytes) { $0 + $1.memoryBytes }
+        let valueBytes: Int = dictionaries.reduce(0) { $0 + $1.memoryBytes }
         return table.memoryBytes + values.memoryBytes + days.memoryBytes + withdrawn.capacity * 16 + notes.memoryBytes
-            + (reviews?.memoryBytes ?? 0) + attachmentBytes + journalBytes + indexBytes + valueBytes
+            + Components.memoryBytes(of: self) + journalBytes + indexBytes + valueBytes
     }
 
     func nameHash(of member: UInt32) -> UInt64 {
@@ -139,7 +124,7 @@ final class Members {
     func forget(_ member: UInt32) {
         if hasMarks { setMark(0, of: member) }
         if hasDays { setDay(0, of: member) }
-        reviews?.checker?.pace?.reset(member)
+        Components.willForget(member, in: self)
         for dimension in 0..<dimensionCount { setValue(0, of: member, dimension: dimension) }
         size.storedBytes -= StoredBytes.ofMember(nameByteCount: table.withName(of: member) { $0.count })
         table.remove(member)
@@ -173,7 +158,7 @@ final class Members {
 
     /// Gives the slot of a withdrawn member free. Precondition: no board has an entry of theirs any more.
     func forgetWithdrawn(_ member: UInt32) {
-        forgetPlaces(of: member)
+        Components.willFree(withdrawn: member, in: self)
         withdrawn[member] = nil
         forget(member)
     }
@@ -220,7 +205,6 @@ final class Members {
         if dimension < dimensionCount { dictionaries[dimension].free(numbers, isTrimmed: withdrawn.isEmpty) }
         size.storedBytes += storedValueBytes
         (countsValues, parts) = (true, nil)
-        levelIndexes.removeAll { $0.dimension == dimension }
     }
 
     /// Call this for each new definition.

@@ -1,6 +1,5 @@
 import Leaderboards
 import RankTrees
-import ShardModel
 
 /// A board's entries in order, in one tree for the whole board or one for each value of a dimension. Implements the tie
 /// rule, and so determines ranks.
@@ -14,8 +13,7 @@ final class Ranking {
     private var representatives: RankForest
     /// The entries of hidden members. Nil if there are none.
     var hidden: HiddenEntries?
-    /// The order of its trees, once somebody has asked for it.
-    var groups: GroupRanking?
+    var states = RankingStates()
     private let limits: RankForest.Limits
 
     init(rules: BoardRules) {
@@ -27,7 +25,6 @@ final class Ranking {
 
     var memoryBytes: Int {
         forest.memoryBytes + (isDense ? representatives.memoryBytes : 0) + (hidden?.forest.memoryBytes ?? 0)
-            + (groups?.memoryBytes ?? 0)
     }
 
     /// The place of an entry among equal ones.
@@ -65,13 +62,13 @@ final class Ranking {
         } else if isDense {
             represent(slot, key: key, tree: tree, in: board)
         }
-        groups?.count(slot, isLeaving: false, in: self)
+        Components.didJoin(slot, self)
         return index
     }
 
     func remove(_ slot: UInt32, in board: Board) {
-        board.notifyObservers(of: slot)
-        groups?.count(slot, isLeaving: true, in: self)
+        Components.willRerank(slot, in: board)
+        Components.willLeave(slot, self)
         if isHidden(slot) {
             removeHidden(slot)
         } else if isDense {
@@ -132,7 +129,7 @@ final class Ranking {
     /// Takes an entry out of the visible ones. It keeps its place in `forest`.
     func hide(_ slot: UInt32, in board: Board) {
         guard !isHidden(slot), let tree = forest.tree(of: slot), let key = forest.key(of: slot) else { return }
-        groups?.count(slot, isLeaving: true, in: self)
+        Components.willLeave(slot, self)
         if isDense { unrepresent(slot, in: board) }
         addHidden(slot, key: key, tree: tree)
     }
@@ -140,7 +137,7 @@ final class Ranking {
     func show(_ slot: UInt32, in board: Board) {
         guard isHidden(slot), let tree = forest.tree(of: slot), let key = forest.key(of: slot) else { return }
         removeHidden(slot)
-        groups?.count(slot, isLeaving: false, in: self)
+        Components.didJoin(slot, self)
         if isDense { represent(slot, key: key, tree: tree, in: board) }
     }
 

@@ -165,9 +165,8 @@ extension Board {
         entry.name = nil
         if entry.details != nil { entry.details = nil }
         if entry.display != nil { entry.display = nil }
-        if let totals { entry.display = totals.formatter?.text(entry.score.value(0)) }
         entry.metadata = hasMetadata ? metadata(of: slot) : nil
-        entry.attachmentByteCount = members.attachments == nil ? nil : attachmentLink(at: slot)?.byteCount
+        Components.complete(&entry, at: slot, of: self)
     }
 }
 

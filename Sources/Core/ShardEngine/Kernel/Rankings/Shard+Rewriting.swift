@@ -106,8 +106,7 @@ extension Leaderboard {
         let (count, content, wasRanked) = (board.count, board.content, allTime.slot(of: member) != nil)
         if let entry { board.set(entry, of: member) } else { _ = board.remove(member) }
         if let earlierTieCount { board.place(member, afterTies: earlierTieCount) }
-        inheritAttachment(of: member, in: board)
-        board.keptCache = nil
+        Components.didRewrite(member, in: board, of: self)
         // A draft copies the places of erased members.
         if members.withdrawn[member] != nil, let slot = board.slot(of: member) { board.keepPlace(at: slot) }
         // The day starts the idle time of a new entry, and keeps a name that only sealed seasons refer to.

@@ -1,4 +1,3 @@
-import Leaderboards
 import ShardModel
 
 /// An operation that begins with u32 the number of a leaderboard, can't fail and has no outcome.
@@ -16,8 +15,7 @@ struct NoteOperation: SimpleOperation {
 
     func apply(to leaderboard: Leaderboard) {
         leaderboard.changeNotes { if value == nil { $0.removeAll(withPrefix: key) } else { $0[key] = value } }
-        if key.starts(with: Note.promises.bytes) { leaderboard.findNextSettling() }
-        if leaderboard.form.hasParts { leaderboard.noteLevelChange(key) }
+        Components.didChangeNote(key, of: leaderboard)
     }
 }
 

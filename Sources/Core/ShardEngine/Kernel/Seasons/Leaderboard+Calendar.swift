@@ -7,26 +7,9 @@ extension Leaderboard {
     /// The season of a window at an instant, whether it had scores or not.
     func season(of window: WindowDefinition, at instant: Timestamp) -> Season? {
         if let index = index(ofSeasonAt: instant, window: window.name) { return seasons[index].season }
-        return unopenedSeason(of: window, storedAs: window.name, at: instant).map { asJoined($0, of: window) }
-    }
-
-    /// An event is named after its local start time, and players may join it before it is stored. It keeps the name under
-    /// which they joined if its start or the time zone rules change meanwhile.
-    func asJoined(_ season: Season, of window: WindowDefinition) -> Season {
-        guard form.isTournament, case .fixed = window.schedule else { return season }
-        if let id = members.notes[Note.seasonID(ofEvent: window.name)] {
-            return Season(id: String(decoding: id, as: UTF8.self), start: season.start, end: season.end)
+        return unopenedSeason(of: window, storedAs: window.name, at: instant).map {
+            Components.named($0, of: window, in: self)
         }
-        guard let zone = window.calendar?.timeZone, zone != .utc else { return season }
-        let start = zone.local(at: season.start).asUTC
-        for quarters in [0] + Array(-12...12) {
-            let local = CivilTime(start.advanced(by: .seconds(900 * quarters)))
-            let id = "\(local.date)T\(local.timeOfDay)"
-            if self[SeasonNote(window: window.name, season: id).field] != nil {
-                return Season(id: id, start: season.start, end: season.end)
-            }
-        }
-        return season
     }
 
     /// The season at an instant, or the last one if an event is over.
@@ -39,7 +22,7 @@ extension Leaderboard {
             let begun = seasons.filter { $0.window == window.name && $0.season.start <= instant }
             last = begun.max { $0.season.start < $1.season.start }?.season
         }
-        return last ?? window.latestSeason(at: instant).map { asJoined($0, of: window) }
+        return last ?? window.latestSeason(at: instant).map { Components.named($0, of: window, in: self) }
     }
 
     /// Whether an open season got its first score when it was already final.
@@ -56,7 +39,8 @@ extension Leaderboard {
 
     /// When an open season is due to close.
     func closing(of slot: SeasonSlot) -> Timestamp {
-        guard let early = earlyClosing(of: slot.season, window: slot.window), overtime(of: slot) == nil else {
+        guard let early = earlyClosing(of: slot.season, window: slot.window), !Components.isPostponed(slot, of: self)
+        else {
             return slot.closesAt
         }
         return min(slot.closesAt, early)

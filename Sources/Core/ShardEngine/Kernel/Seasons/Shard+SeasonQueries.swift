@@ -77,7 +77,7 @@ extension Leaderboard {
                 if let rest = slot.season.end.flatMap({ season(of: window, at: $0) }), rest.id == id { return rest }
             }
             guard let season = window.season(withID: id) else { throw .unknownSeason }
-            return asJoined(season, of: window)
+            return Components.named(season, of: window, in: self)
         }
     }
 }

@@ -67,7 +67,7 @@ extension Leaderboard {
     func measureSize() -> LeaderboardSize {
         var size = LeaderboardSize(storedBytes: StoredBytes.ofLeaderboard(key) + members.notes.byteCount)
         size.storedBytes += members.table.count * StoredBytes.ofMember(nameByteCount: 0) + members.table.nameBytes
-        size.storedBytes += members.attachments?.byteCount ?? 0
+        size.storedBytes += Components.attachedPieces(of: members)?.byteCount ?? 0
         if members.countsValues { size.storedBytes += members.storedValueBytes + seasons.counts.storedBytes }
         size.add(rows: allTime.count, of: rules, in: allTime)
         for slot in seasons where !slot.isDraft {

@@ -30,14 +30,8 @@ final class UsageAccount {
     var currentShare: StorageShare?
     /// The shard's list, where leaderboards report that they are in use.
     let residents: ResidencyList
-    /// Users whom the project hides everywhere. Nil if it never has.
-    var banned: BannedUsers?
     fileprivate(set) var leaderboardCounter: LeaderboardCounter?
-    var adoptions = ProjectAdoptions()
-    /// Increases when every `SetOverlay` of the project is outdated.
-    var overlayVersion = 0
-    /// When there was last no room for a `PlayerCase`.
-    var casesFullAt: Timestamp?
+    var states = AccountStates()
     /// Definitions shared by leaderboards of the project, most recent last.
     private var forms: [LeaderboardForm] = []
     private static let formCountMax = 16

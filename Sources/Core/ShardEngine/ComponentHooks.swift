@@ -1,0 +1,130 @@
+import Leaderboards
+import ShardModel
+
+// Who listens to the kernel. A hook only forwards: the work is in the component's folder.
+
+extension Components: EntryHooks {
+    @inline(__always)
+    static func willChange(_ slot: UInt32, in board: Board) { board.preserveForExports(slot) }
+
+    @inline(__always)
+    static func didEnter(_ slot: UInt32, in board: Board, keepingMetadata: Bool) {
+        board.noteChangeInOverlay(of: slot)
+        board.notifyStandings(of: slot)
+        board.updateAttachment(at: slot, isKept: keepingMetadata)
+    }
+
+    @inline(__always)
+    static func didRemove(_ slot: UInt32, from board: Board) {
+        board.noteRemovalInOverlay(of: slot)
+        board.removeAttachment(at: slot)
+    }
+
+    @inline(__always)
+    static func willRerank(_ slot: UInt32, in board: Board) { board.notifyStandings(of: slot) }
+
+    @inline(__always)
+    static func didJoin(_ slot: UInt32, _ ranking: Ranking) { ranking.countInGroup(slot, isLeaving: false) }
+
+    @inline(__always)
+    static func willLeave(_ slot: UInt32, _ ranking: Ranking) { ranking.countInGroup(slot, isLeaving: true) }
+
+    static func didRewrite(_ member: UInt32, in board: Board, of leaderboard: Leaderboard) {
+        leaderboard.inheritAttachment(of: member, in: board)
+        board.forgetKeptPlaces()
+    }
+
+    static func didLoseName(in board: Board) { board.discardExports() }
+
+    static func keepsPlaces(of member: UInt32, in members: Members) -> Bool { members.keepsPlaces(member) }
+
+    static func willFree(withdrawn member: UInt32, in members: Members) { members.forgetPlaces(of: member) }
+
+    static func willForget(_ member: UInt32, in members: Members) { members.ruleChecker?.pace?.reset(member) }
+
+    @inline(__always)
+    static func isBanned(_ name: UnsafeRawBufferPointer, by account: UsageAccount) -> Bool { account.hasBan(on: name) }
+
+    @inline(__always)
+    static func derivedScore(of slot: UInt32, in board: Board) -> Score? { board.totals?.score(of: slot) }
+
+    @inline(__always)
+    static func derivedOrder(_ left: UInt32, _ right: UInt32, in board: Board) -> Int? {
+        board.totals?.compare(left, right)
+    }
+
+    @inline(__always)
+    static func complete(_ entry: inout Entry, at slot: UInt32, of board: Board) {
+        board.totals?.addDisplay(to: &entry)
+        entry.attachmentByteCount = board.attachmentByteCount(at: slot)
+    }
+
+    static func memoryBytes(of board: Board) -> Int { board.overlayBytes + board.groupBytes }
+
+    static func memoryBytes(of members: Members) -> Int {
+        members.reviewBytes + members.attachmentMemoryBytes + members.levelIndexBytes
+    }
+}
+
+extension Components: LeaderboardHooks {
+    static func didMove(_ leaderboard: Leaderboard) {
+        leaderboard.draft?.abandonFill()
+        leaderboard.awake?.allTime.dropOverlay()
+        leaderboard.awake?.members.dropRunCheck()
+        leaderboard.awake?.members.dropLevelIndexes()
+    }
+
+    static func recheck(_ leaderboard: Leaderboard) { leaderboard.recheckRuns() }
+
+    static func didChangeNote(_ key: [UInt8], of leaderboard: Leaderboard) {
+        leaderboard.notePromiseChange(key)
+        leaderboard.noteLevelChange(key)
+    }
+
+    static func mayFold(_ leaderboard: Leaderboard) -> Bool { !leaderboard.allTime.countsPace }
+
+    static func needsSealedSeasons(of leaderboard: Leaderboard) -> Bool { leaderboard.draft != nil }
+
+    static func rules(window: String, season: String, of leaderboard: Leaderboard) -> BoardRules? {
+        leaderboard.specialRules(window: window, season: season)
+    }
+
+    static func named(_ season: Season, of window: WindowDefinition, in leaderboard: Leaderboard) -> Season {
+        leaderboard.asJoined(season, of: window)
+    }
+
+    static func isPostponed(_ slot: Leaderboard.SeasonSlot, of leaderboard: Leaderboard) -> Bool {
+        leaderboard.overtime(of: slot) != nil
+    }
+
+    static func isLocked(
+        _ slot: Leaderboard.SeasonSlot, dimension: Int, at time: Timestamp, in leaderboard: Leaderboard
+    ) -> Bool {
+        leaderboard.isLocked(leaderboard.original(of: slot), dimension: dimension, at: time)
+    }
+
+    static func willRemove(_ slot: Leaderboard.SeasonSlot, from leaderboard: Leaderboard, isDeferred: Bool) {
+        leaderboard.members.removeAttachments(in: slot.name, isDeferred: isDeferred)
+    }
+
+    static func lastReranking(of leaderboard: Leaderboard) -> Timestamp? { leaderboard.lastExchange?.at }
+
+    static func didLoadNotes(of leaderboard: Leaderboard) { leaderboard.restoreDraft() }
+
+    static func didLoad(_ leaderboard: Leaderboard, from manifest: LeaderboardManifest) throws(LoadError) {
+        try leaderboard.members.restoreAttachments(serials: manifest.attachments)
+        leaderboard.findNextSettling()
+        leaderboard.indexReviews()
+        leaderboard.findNextValueDeadline()
+    }
+
+    static func validate(value: Notes.Bytes, forKey key: Notes.Bytes) throws(ByteReader.Problem) {
+        try ValueNote.validate(value, forKey: key)
+    }
+
+    static func attachedPieces(of members: Members) -> (any AttachedPieces)? { members.attachedPieces }
+
+    static func summarize(_ leaderboard: Leaderboard, in stored: inout StoredLeaderboard) {
+        (stored.reviews, stored.runBacklog) = (leaderboard.reviewSummary, leaderboard.runBacklog?.encoded)
+    }
+}

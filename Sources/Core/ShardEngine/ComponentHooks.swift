@@ -128,3 +128,89 @@ extension Components: LeaderboardHooks {
         (stored.reviews, stored.runBacklog) = (leaderboard.reviewSummary, leaderboard.runBacklog?.encoded)
     }
 }
+
+extension Components: ShardHooks {
+    @inline(__always)
+    static func didChange(_ leaderboard: Leaderboard, in shard: Shard) {
+        if leaderboard.isPlainSet { return }
+        shard.dimensionValues.noteChange(of: leaderboard)
+        if leaderboard.kind.isPart { shard.overall.noteChange(ofPart: leaderboard.number) }
+        if leaderboard.changeCount % 256 == 0 { shard.largeSnapshots.watch(leaderboard) }
+    }
+
+    @inline(__always)
+    static func didAdvanceTime(to now: Timestamp, in shard: Shard) {
+        shard.idempotencyKeys.requests.forget(before: now)
+        shard.idempotencyKeys.archive.expire(at: now, retiring: &shard.checkpoints.pendingRetirements)
+        shard.uploads.table.forget(before: now)
+        if !shard.exports.frozen.isEmpty { shard.exports.expireExports(at: now) }
+    }
+
+    static func didChangeIndex(of shard: Shard) { shard.values.forgetLastStore() }
+
+    static func didAdd(_ key: LeaderboardKey, to shard: Shard) { shard.values.watches.noteChange(of: key) }
+
+    static func willRedefine(_ leaderboard: Leaderboard, as definition: LeaderboardDefinition, in shard: Shard) {
+        // Outcomes belong to the whole leaderboard. Searching them for thousands of parts would take long.
+        if leaderboard.kind.policy.isListed { shard.idempotencyKeys.rewriteOutcomes(of: leaderboard, for: definition) }
+    }
+
+    static func willDelete(set key: LeaderboardKey, in shard: Shard, into record: inout RecordBuilder) {
+        shard.adoptions.noteDeletion(of: key, &record)
+    }
+
+    static func didDelete(_ number: UInt32, from shard: Shard) { shard.dimensionValues.sweeps[number] = nil }
+
+    static func willRemove(
+        _ user: UnsafeRawBufferPointer, from leaderboard: Leaderboard, includingSealed: Bool, in shard: Shard
+    ) {
+        shard.strikes.noteRemovalInStrikes(of: user, from: leaderboard, includingSealed: includingSealed)
+        shard.inboxes.dropNotes(of: user, from: leaderboard)
+        if includingSealed { leaderboard.members.removeAttachments(of: user) }
+    }
+
+    static func identity(of slot: Leaderboard.SeasonSlot, in leaderboard: Leaderboard) -> String {
+        leaderboard.identity(of: slot)
+    }
+
+    static func didSeal(in window: String, of leaderboard: Leaderboard, in shard: Shard) {
+        shard.largeSnapshots.noteClosing(in: window, of: leaderboard)
+    }
+
+    static func needs(_ slot: Leaderboard.SeasonSlot, of owner: Leaderboard, whole: Leaderboard) -> Bool {
+        whole.needs(slot, ofPart: whole !== owner)
+    }
+
+    static func willDrop(
+        _ slot: Leaderboard.SeasonSlot, of leaderboard: Leaderboard, in shard: Shard, into record: inout RecordBuilder
+    ) {
+        shard.results.noteDropping(of: slot, in: leaderboard, into: &record)
+    }
+
+    static func didClose(
+        _ slot: Leaderboard.SeasonSlot, dropping dropped: [SeasonName], of leaderboard: Leaderboard, in shard: Shard,
+        into record: inout RecordBuilder
+    ) {
+        shard.drafts.closeInDraft(slot, dropping: dropped, of: leaderboard, into: &record)
+    }
+
+    static func missing(toWrite whole: Leaderboard, in shard: Shard) -> [MissingPiece] {
+        shard.reviews.missingForRules(of: whole)
+    }
+
+    static func missing(toDerive selector: BoardSelector, of whole: Leaderboard, in shard: Shard, now: Timestamp)
+        -> MissingPiece?
+    {
+        shard.overall.missing(for: selector, of: whole, now: now)
+    }
+
+    static func derivedView(of whole: Leaderboard, _ selector: BoardSelector, in shard: Shard, now: Timestamp)
+        throws(Refusal) -> BoardView
+    {
+        try shard.overall.view(of: whole, selector, now: now)
+    }
+
+    static func beginLoosePieces(of shard: Shard) -> (writes: any PieceWrites, serials: [UInt64]) {
+        (shard.idempotencyKeys.beginRequestWrites(withIndexes: true), shard.idempotencyKeys.archive.serials)
+    }
+}

@@ -68,9 +68,9 @@ extension ShardActor {
             }
             SlowLog.measure("load leaderboard", project: stored.key.project) { shard.install(loaded) }
             if role == .owner, !state.isLent { shard.transactions.holdIfInterrupted(afterLoading: stored.key) }
-        case .requests(let lookup):
-            let fetched = try await onThread { () throws(LoadError) in try loader.fetch(lookup) }
-            if role == .owner, !state.isLent { shard.idempotencyKeys.install(fetched) }
+        case .lookup(let lookup):
+            let install = try await onThread { () throws(LoadError) in try lookup.base.fetch(with: loader) }
+            if role == .owner, !state.isLent { install(shard) }
         case .hold: break
         case .standings(let leaderboard):
             // A follower has borrowed the shard for this.

@@ -197,7 +197,7 @@ final class ShardHarness {
         for piece in pieces {
             switch piece {
             case .leaderboard(let stored): shard.install(try store.loader.load(stored))
-            case .requests(let lookup): shard.idempotencyKeys.install(try store.loader.fetch(lookup))
+            case .lookup(let lookup): try lookup.base.fetch(with: store.loader)(shard)
             case .hold: throw Lost()
             case .standings(let number): shard.overall.resume(number)
             case .snapshot: while shard.largeSnapshots.continueCopy(of: piece) {}

@@ -1,4 +1,3 @@
-import Leaderboards
 import ShardModel
 
 extension Adoptions: ShardComponent {
@@ -45,21 +44,6 @@ extension Adoptions: ManifestTable {
         for operation in try [AdoptionOperation](from: &reader) {
             shard.usage.account(of: operation.project).adoptions.apply(operation)
         }
-    }
-
-    func pack(into set: inout MigrationSet, projects goes: (String) -> Bool, keys destination: (LeaderboardKey) -> Int?)
-    {
-        for operation in shard.usage.adoptionOperations where goes(operation.project) {
-            guard case .moderate(let key, _) = operation else {
-                set.patterns.append(operation)
-                continue
-            }
-            if let child = destination(key) { set.shares[child, default: Parcel()].adoptions.append(operation) }
-        }
-    }
-
-    func admit(_ unpacked: UnpackedParcel) {
-        for operation in unpacked.parcel.adoptions { apply(operation) }
     }
 
     func dropMoved(by division: Division) {

@@ -31,7 +31,10 @@ package struct Adoptions {
 
     func apply(_ operation: AdoptionOperation) {
         let account = shard.account(of: operation.project)
-        shard.savepoint?.willChangeAdoptions(of: account)
+        shard.savepoint?.willChange(account) {
+            let saved = account.adoptions
+            return { account.replaceAdoptions(saved) }
+        }
         account.adoptions.apply(operation)
         shard.isDirty = true
         switch operation {

@@ -17,11 +17,11 @@ package struct Bans {
             names.lazy.filter { other in name.map { $0.lexicographicallyPrecedes(other) } ?? true }.prefix(limit))
     }
 
-    private var banning: [UsageAccount] {
+    var banning: [UsageAccount] {
         shard.usage.all.filter { $0.banCount ?? 0 > 0 }.sorted { $0.project < $1.project }
     }
 
-    private func ban(_ users: [[UInt8]], in project: String) {
+    func ban(_ users: [[UInt8]], in project: String) {
         let account = shard.usage.account(of: project)
         let banned = account.states.banned ?? BannedUsers()
         account.states.banned = banned
@@ -110,15 +110,6 @@ extension Bans: ManifestTable {
             }
             account.states.banned = banned
         }
-    }
-
-    func pack(into set: inout MigrationSet, projects goes: (String) -> Bool, keys destination: (LeaderboardKey) -> Int?)
-    {
-        set.bans = banning.filter { goes($0.project) }.map { ($0.project, $0.bannedNames) }
-    }
-
-    func admit(_ unpacked: UnpackedParcel) {
-        for (project, users) in unpacked.parcel.bans { ban(users, in: project) }
     }
 
     func dropMoved(by division: Division) {

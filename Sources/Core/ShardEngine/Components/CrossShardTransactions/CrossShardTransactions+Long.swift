@@ -51,7 +51,7 @@ extension CrossShardTransactions {
     }
 
     private func holdInterrupted(_ projects: [String]) {
-        let latest = shard.time.advanced(by: Self.lockTerm)
+        let latest = shard.time.advanced(by: KeyHolds.lockTerm)
         for project in projects {
             guard let store = shard.values.valueStore(ofProject: project) else { continue }
             var intents: [UInt64: String] = [:]

@@ -106,13 +106,10 @@ package struct CrossShardTransactions {
         }
     }
 
-    /// How long a lock waits for its crossing, whose other shards may be without an owner.
-    static let lockTerm = Duration.seconds(30)
-
     package func lock(_ key: LeaderboardKey, for crossing: UInt64, seed: UInt64, into record: inout RecordBuilder) {
         let lock = key.hidden(.lock, crossing)
         shard.values.change(lock, .setString([]), seed: seed, into: &record)
-        shard.values.change(lock, .setDeadline(record.time.advanced(by: Self.lockTerm)), seed: seed, into: &record)
+        shard.values.change(lock, .setDeadline(record.time.advanced(by: KeyHolds.lockTerm)), seed: seed, into: &record)
         shard.holds.lock(key, for: crossing)
     }
 

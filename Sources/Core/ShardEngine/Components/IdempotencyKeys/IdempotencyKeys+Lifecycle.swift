@@ -1,4 +1,3 @@
-import Leaderboards
 import ShardModel
 
 extension IdempotencyKeys: ShardComponent {
@@ -26,7 +25,7 @@ extension IdempotencyKeys: ShardComponent {
     func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {}
 }
 
-private struct RecentRequests: ManifestTable {
+struct RecentRequests: ManifestTable {
     let shard: Shard
     var section: ManifestSection { .recentRequests }
     var isEmpty: Bool { shard.idempotencyKeys.requests.count == 0 }
@@ -37,25 +36,6 @@ private struct RecentRequests: ManifestTable {
         try shard.idempotencyKeys.requests.read(from: &reader)
     }
 
-    func pack(into set: inout MigrationSet, projects goes: (String) -> Bool, keys destination: (LeaderboardKey) -> Int?)
-    {
-        let destinations = set.destinations
-        shard.idempotencyKeys.requests.forEachAnswer { name, answer in
-            guard let child = destinations[answer.leaderboard]?.first,
-                let key = shard.leaderboards[answer.leaderboard]?.key
-            else { return }
-            set.shares[child, default: Parcel()].requests.append(Parcel.Request(name: name, key: key, answer: answer))
-        }
-    }
-
-    func admit(_ unpacked: UnpackedParcel) {
-        for var request in unpacked.parcel.requests {
-            guard let number = shard.numbers[request.key] else { continue }
-            request.answer.leaderboard = number
-            shard.idempotencyKeys.requests.remember(request.answer, for: request.name, at: request.answer.time)
-        }
-    }
-
     func dropMoved(by division: Division) {}
 
     func removeAll() {
@@ -64,7 +44,7 @@ private struct RecentRequests: ManifestTable {
     }
 }
 
-private struct ArchivedRequests: ManifestTable {
+struct ArchivedRequests: ManifestTable {
     let shard: Shard
     var section: ManifestSection { .requestArchive }
     var isEmpty: Bool { !shard.idempotencyKeys.archive.isInUse }
@@ -77,16 +57,6 @@ private struct ArchivedRequests: ManifestTable {
         if manifest.version > section.version, reader.isAtEnd { return }
         try shard.idempotencyKeys.archive.read(
             from: &reader, serials: manifest.requestSerials, horizon: shard.settings.requestHorizon)
-    }
-
-    func pack(into set: inout MigrationSet, projects goes: (String) -> Bool, keys destination: (LeaderboardKey) -> Int?)
-    {
-        set.shipments = shard.idempotencyKeys.shipments(by: destination)
-        set.archiveByteCountMax = shard.idempotencyKeys.archive.byteCountMax
-    }
-
-    func admit(_ unpacked: UnpackedParcel) {
-        for arrived in unpacked.parcel.arrivedRequests { shard.idempotencyKeys.admit(arrived) }
     }
 
     func dropMoved(by division: Division) {

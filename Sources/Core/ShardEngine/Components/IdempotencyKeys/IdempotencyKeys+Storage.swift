@@ -89,3 +89,7 @@ extension LeaderboardLoader {
         }
     }
 }
+
+extension RequestWrites: PieceWrites {
+    func complete(in shard: Shard) { shard.idempotencyKeys.complete(self) }
+}

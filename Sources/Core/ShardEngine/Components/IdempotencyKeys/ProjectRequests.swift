@@ -199,12 +199,3 @@ final class ProjectRequests {
 
     var serials: [UInt64] { pages.map(\.serial) + runs.map(\.serial) }
 }
-
-extension StoredPiece {
-    /// A page or an index of request keys. Like pages of notes, they are stored as entry chunks.
-    init(requests serial: UInt64) { self.init(kind: .entryChunk, serial: serial) }
-
-    static func requests(_ serials: [UInt64]) -> [StoredPiece] {
-        serials.compactMap { $0 == 0 ? nil : StoredPiece(requests: $0) }
-    }
-}

@@ -2,7 +2,7 @@ internal import Leaderboards
 import ShardModel
 
 /// The reads that a shard needs to tell whether it knows some request keys.
-package struct RequestLookup: Hashable, Sendable {
+struct RequestLookup: Hashable, Sendable {
     /// A group of keys in the page with a checksum.
     struct Target: Hashable {
         let page: UInt64
@@ -17,7 +17,7 @@ package struct RequestLookup: Hashable, Sendable {
 }
 
 /// The result of a `RequestLookup`.
-package struct FetchedRequests: Sendable {
+struct FetchedRequests: Sendable {
     fileprivate let lookup: RequestLookup
     fileprivate var indexes: [UInt64: RequestIndex] = [:]
     fileprivate var receipts: [RequestLookup.Target: [RequestPage.Receipt]] = [:]
@@ -56,7 +56,7 @@ extension IdempotencyKeys {
         for digest in keys.map(\.sent) + keys.compactMap(\.scoped) {
             guard let numbers = archived.candidates(for: digest) else {
                 lookup.indexes = archived.runs.filter { $0.index == nil }.map(\.serial)
-                return [.requests(lookup)]
+                return [.lookup(AnyPieceLookup(base: lookup))]
             }
             for number in numbers where archived.unstored[number] == nil {
                 let page = archived.pages[number - archived.firstPage]
@@ -65,16 +65,16 @@ extension IdempotencyKeys {
                 if archive.fetched[.init(page: page.checksum, group: digest.group)] == nil { isNeeded = true }
             }
         }
-        return isNeeded ? [.requests(lookup)] : []
+        return isNeeded ? [.lookup(AnyPieceLookup(base: lookup))] : []
     }
 
     /// Whether the store must still have all pieces of a lookup.
-    func isCurrent(_ lookup: RequestLookup) -> Bool {
+    fileprivate func isCurrent(_ lookup: RequestLookup) -> Bool {
         guard lookup.owner == archive.identity, let archived = archive.projects[lookup.project] else { return false }
         return Set(lookup.indexes + lookup.groups.keys.map(\.serial)).isSubset(of: archived.serials)
     }
 
-    package func install(_ fetched: FetchedRequests) {
+    fileprivate func install(_ fetched: FetchedRequests) {
         guard fetched.lookup.owner == archive.identity, let archived = archive.projects[fetched.lookup.project] else {
             return
         }
@@ -126,7 +126,7 @@ extension IdempotencyKeys {
 
 extension LeaderboardLoader {
     /// Blocks.
-    package func fetch(_ lookup: RequestLookup) throws(LoadError) -> FetchedRequests {
+    fileprivate func fetch(_ lookup: RequestLookup) throws(LoadError) -> FetchedRequests {
         var fetched = FetchedRequests(lookup: lookup)
         for serial in lookup.indexes { fetched.indexes[serial] = try requestIndex(serial) }
         for (sealed, groups) in lookup.groups {
@@ -137,5 +137,14 @@ extension LeaderboardLoader {
             }
         }
         return fetched
+    }
+}
+
+extension RequestLookup: PieceLookup {
+    func isCurrent(in shard: Shard) -> Bool { shard.idempotencyKeys.isCurrent(self) }
+
+    func fetch(with loader: LeaderboardLoader) throws(LoadError) -> @Sendable (Shard) -> Void {
+        let fetched = try loader.fetch(self)
+        return { $0.idempotencyKeys.install(fetched) }
     }
 }

@@ -20,31 +20,6 @@ struct RequestShipment: Sendable {
         writer.write(incompleteUntil.milliseconds)
         pages.write(to: &writer)
     }
-
-    /// Divides shipments into parcels of about 4 MiB.
-    static func parcels(of shipments: [RequestShipment]) -> [Parcel] {
-        let byteCountMax = 4 << 20
-        var (parcels, byteCount) = ([Parcel](), byteCountMax)
-        for shipment in shipments {
-            var rest = shipment.sealed[...]
-            repeat {
-                if byteCount >= byteCountMax {
-                    parcels.append(Parcel())
-                    byteCount = 0
-                }
-                var part = shipment
-                part.sealed = []
-                while byteCount < byteCountMax, let page = rest.popFirst() {
-                    part.sealed.append(page)
-                    byteCount += page.byteCount
-                }
-                if !rest.isEmpty { part.open = RequestPage() }
-                byteCount += part.open.byteCount
-                parcels[parcels.count - 1].shipments.append(part)
-            } while !rest.isEmpty
-        }
-        return parcels
-    }
 }
 
 /// A `RequestShipment` as its receiver reads it.

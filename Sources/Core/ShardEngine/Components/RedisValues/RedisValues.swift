@@ -183,3 +183,18 @@ extension Leaderboard {
         }
     }
 }
+
+extension Quotas {
+    /// - Parameter growth: of the value store, by this change
+    func noteScratch(after change: ValueChange, of key: LeaderboardKey, growth: Int) {
+        if case .rename(let id) = change {
+            let new = LeaderboardKey(project: key.project, id: id)
+            if new.isHidden {
+                noteScratch(
+                    shard.values.value(new, at: shard.time).map { Holdings(storedBytes: $0.byteCount) }, of: new)
+            }
+        } else if key.isHidden, growth > 0 {
+            noteScratch(Holdings(storedBytes: scratchSize(of: key).storedBytes + growth), of: key)
+        }
+    }
+}

@@ -35,7 +35,8 @@ extension Results {
         }
         erasure.changes.append { shard.note(key, ErasedMember(generation: pseudonym.generation), in: leaderboard, &$0) }
         if closed.contains(where: leaderboard.keepsLevelPlaces) {
-            erasure.keptInParts = ErasedMember(pseudonymInWhole: pseudonym.name)
+            erasure.levelChanges.append(
+                keepingPlaces(as: ErasedMember(pseudonymInWhole: pseudonym.name), in: leaderboard))
         }
         if reviews.isEmpty { return }
         for index in reviews.indices { reviews[index].user = pseudonym.name }
@@ -46,17 +47,13 @@ extension Results {
         }
     }
 
-    /// Call this right before a player is erased from a part.
-    func keepPlaces(as erased: ErasedMember, in part: Leaderboard, of whole: Leaderboard, _ record: inout RecordBuilder)
-    {
-        shard.closeLaggingSeasons(of: part, in: whole, into: &record)
-        guard part.hasClosedSeasons else { return }
-        shard.note(Note.erasedMember(named: part.members.nextPlaceholder), erased, in: part, &record)
-    }
-
-    /// An upper bound for what `keepPlaces` logs in a part: a note, and its closings.
-    func byteCount(toKeepPlacesIn part: Leaderboard, of whole: Leaderboard) -> Int {
-        64 + 256 * whole.laggingSeasons(of: part).count
+    /// Logs a note in a level, after its closings.
+    private func keepingPlaces(as erased: ErasedMember, in whole: Leaderboard) -> PlayerErasure.LevelChange {
+        PlayerErasure.LevelChange(byteCount: { 64 + 256 * whole.laggingSeasons(of: $0).count }) { part, record in
+            shard.closeLaggingSeasons(of: part, in: whole, into: &record)
+            guard part.hasClosedSeasons else { return }
+            shard.note(Note.erasedMember(named: part.members.nextPlaceholder), erased, in: part, &record)
+        }
     }
 
     /// Keeps a partial restore from giving places to a player whom a moderator has removed.

@@ -39,6 +39,13 @@ extension Results {
         let older: [Leaderboard.SeasonSlot] = slots.dropLast(Self.paidSeasonCountMax).filter { open.contains($0.name) }
         return older + slots.suffix(Self.paidSeasonCountMax)
     }
+
+    /// Remembers that a season has had its result, whose claims go with it.
+    func noteDropping(of slot: Leaderboard.SeasonSlot, in leaderboard: Leaderboard, into record: inout RecordBuilder) {
+        let (key, end) = (Note.lastDropped(of: slot.window), slot.season.end ?? .never)
+        guard leaderboard.hasResult(slot), leaderboard[key].map({ $0.at < end }) ?? true else { return }
+        shard.note(key, Milestone(reviewCount: leaderboard.reviewCount, at: end), in: leaderboard, &record)
+    }
 }
 
 extension Leaderboard {

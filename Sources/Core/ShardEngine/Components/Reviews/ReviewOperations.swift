@@ -12,6 +12,8 @@ struct ReviewRulesOperation: SimpleOperation, FieldCoded {
         leaderboard.indexRules()
     }
 
+    func didApply(to leaderboard: Leaderboard, in shard: Shard) { shard.reviews.listAsReviewed(leaderboard.key) }
+
     static let layout = Layout(Self.init, .fixed(\.leaderboard), .value(\.rules))
 }
 
@@ -41,6 +43,8 @@ struct ReviewOperation: SimpleOperation, FieldCoded {
         if members.states.reviewIndex == nil { leaderboard.indexRules() }
         members.states.reviewIndex?.update(review.user, members.notes.reviews(of: review.user))
     }
+
+    func didApply(to leaderboard: Leaderboard, in shard: Shard) { shard.reviews.listAsReviewed(leaderboard.key) }
 
     static let layout = Layout(Self.init, .fixed(\.leaderboard), .enumCase(\.change), .value(\.review))
 }

@@ -8,8 +8,6 @@ struct UploadTable {
         var time: Timestamp
     }
 
-    static let countMax = 10_000
-
     let horizon: Duration
     /// The number of entries by project.
     private(set) var share: FairShare<String>
@@ -17,7 +15,7 @@ struct UploadTable {
     /// Lower bound of all times.
     private var earliest = Timestamp.distantFuture
 
-    init(horizon: Duration, capacity: Int = UploadTable.countMax) {
+    init(horizon: Duration, capacity: Int = ShardSettings().uploadCountMax) {
         (self.horizon, share) = (horizon, FairShare(capacity: capacity))
     }
 

@@ -150,14 +150,8 @@ extension Uploads: ManifestTable {
         try table.read(from: &reader)
     }
 
-    func pack(into set: inout MigrationSet, projects goes: (String) -> Bool, keys destination: (LeaderboardKey) -> Int?)
-    {
-        set.uploads = table
-        set.uploads?.keep(projects: goes)
-    }
-
     /// The line of a moved leaderboard's prefix between `accept` and `admit`.
-    private static let acceptedLine: UInt64 = 2
+    static let acceptedLine: UInt64 = 2
 
     /// Logs that a moved leaderboard's progress counts.
     func accept(_ parcel: Parcel, into record: inout RecordBuilder) {
@@ -165,26 +159,10 @@ extension Uploads: ManifestTable {
         apply(shard.log(UploadOperation(upload: prefix, line: Self.acceptedLine), into: &record))
     }
 
-    func admit(_ unpacked: UnpackedParcel) {
-        guard let arrived = unpacked.uploads else { return }
-        if let prefix = unpacked.parcel.movedUploadPrefix {
-            if table.line(of: prefix, at: shard.time) == Self.acceptedLine { table.add(arrived) }
-            return
-        }
-        // A restore can join the shards of several sections.
-        if shard.moves.division == nil { table.add(arrived) } else { table = arrived }
-    }
-
     func dropMoved(by division: Division) { table.keep { shard.keeps($0, after: division) } }
 
     /// The parent's table replaces this one.
     func removeAll() {}
-}
-
-extension Parcel {
-    fileprivate var movedUploadPrefix: String? {
-        movedUploads.isEmpty ? nil : homes.first.map { UploadTable.prefix(ofMoved: $0.key) }
-    }
 }
 
 extension Shard {

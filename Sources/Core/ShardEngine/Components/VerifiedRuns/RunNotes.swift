@@ -139,6 +139,8 @@ struct RunOperation: SimpleOperation, FieldCoded {
 
     func apply(to leaderboard: Leaderboard) { leaderboard.setRun(id, stored) }
 
+    func didApply(to leaderboard: Leaderboard, in shard: Shard) { leaderboard.listBacklog(in: shard) }
+
     static let layout = Layout(Self.init, .fixed(\.leaderboard), .value(\.id), .optional(\.stored))
 }
 
@@ -151,6 +153,8 @@ struct DropRunsOperation: SimpleOperation, FieldCoded {
     func apply(to leaderboard: Leaderboard) {
         for id in leaderboard.runIDs(withPrefix: RunNote.lists(of: user)) { leaderboard.setRun(id, nil) }
     }
+
+    func didApply(to leaderboard: Leaderboard, in shard: Shard) { leaderboard.listBacklog(in: shard) }
 
     static let layout = Layout(Self.init, .fixed(\.leaderboard), .bytes(\.user))
 }

@@ -26,7 +26,7 @@ extension Shard {
         case .season(let number, let window, let id): return season(id, of: window, leaderboard: number) != nil
         case .standings(let number): return overall.hasTables(number)
         case .snapshot: return largeSnapshots.isUncopied(piece)
-        case .requests(let lookup): return idempotencyKeys.isCurrent(lookup)
+        case .lookup(let lookup): return lookup.base.isCurrent(in: self)
         case .hold(let number, let user):
             guard case .resident(let leaderboard)? = leaderboards[number] else { return false }
             return leaderboard.isHeld(user)

@@ -48,7 +48,9 @@ package struct MigrationSet: Sendable {
             guard let destination = destination(shard.anchor(of: stored.key, in: division?.step)) else { continue }
             shares[destination, default: Parcel()].leaderboards.append(stored)
         }
-        for table in shard.tables { table.pack(into: &self, projects: goes, keys: destination) }
+        for table in shard.tables {
+            shard.movedTable(table.section).pack(into: &self, projects: goes, keys: destination)
+        }
     }
 
     /// What a parent hands to its children.
@@ -162,5 +164,32 @@ package struct Consignment: Sendable {
             if openPages.updateValue(checksum, forKey: shipment.project) == checksum { shipment.open = RequestPage() }
             return shipment
         }
+    }
+}
+
+extension RequestShipment {
+    /// Divides shipments into parcels of about 4 MiB.
+    static func parcels(of shipments: [RequestShipment]) -> [Parcel] {
+        let byteCountMax = 4 << 20
+        var (parcels, byteCount) = ([Parcel](), byteCountMax)
+        for shipment in shipments {
+            var rest = shipment.sealed[...]
+            repeat {
+                if byteCount >= byteCountMax {
+                    parcels.append(Parcel())
+                    byteCount = 0
+                }
+                var part = shipment
+                part.sealed = []
+                while byteCount < byteCountMax, let page = rest.popFirst() {
+                    part.sealed.append(page)
+                    byteCount += page.byteCount
+                }
+                if !rest.isEmpty { part.open = RequestPage() }
+                byteCount += part.open.byteCount
+                parcels[parcels.count - 1].shipments.append(part)
+            } while !rest.isEmpty
+        }
+        return parcels
     }
 }

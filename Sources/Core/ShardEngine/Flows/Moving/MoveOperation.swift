@@ -73,21 +73,6 @@ package enum MoveOperation: Hashable, ByteCoded {
     }
 }
 
-/// Names a parcel.
-package struct ParcelLabel: Hashable, FieldCoded {
-    /// The mark of the child that it fills; 0 for a shard that serves.
-    package let attempt: UInt64
-    /// Another one for each parcel.
-    package let number: UInt64
-
-    package init(attempt: UInt64 = 0, number: UInt64) {
-        self.attempt = attempt
-        self.number = number
-    }
-
-    package static let layout = Layout(Self.init, .varint(\.attempt), .fixed(\.number))
-}
-
 /// The numbers that leaderboards got in their new shard, so that readers of the log needn't unpack parcels. Plain sets are
 /// left out. For each:
 ///

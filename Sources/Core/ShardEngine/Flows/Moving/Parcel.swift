@@ -179,3 +179,9 @@ extension Leaderboard {
         isClean = false
     }
 }
+
+extension Parcel {
+    var movedUploadPrefix: String? {
+        movedUploads.isEmpty ? nil : homes.first.map { UploadTable.prefix(ofMoved: $0.key) }
+    }
+}

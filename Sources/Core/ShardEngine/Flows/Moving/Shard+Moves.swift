@@ -239,7 +239,7 @@ extension Shard {
         -> [UInt8]
     {
         let tables = tables
-        for table in tables where table.section.precedesLeaderboards { table.admit(unpacked) }
+        for table in tables where table.section.precedesLeaderboards { movedTable(table.section).admit(unpacked) }
         for leaderboard in unpacked.leaderboards {
             if leaderboard.key.isSpreadValueStore, let layout {
                 values.sortOut(leaderboard, in: layout)
@@ -250,7 +250,7 @@ extension Shard {
             }
             admit(leaderboard, as: former[leaderboard.key] ?? nextNumber)
         }
-        for table in tables where !table.section.precedesLeaderboards { table.admit(unpacked) }
+        for table in tables where !table.section.precedesLeaderboards { movedTable(table.section).admit(unpacked) }
         let sets = moves.division?.reusesNumbers == true ? unpacked.leaderboards.filter(\.isPlainSet).map(\.number) : []
         return ArrivedBoards.encode(unpacked.leaderboards, clearing: sets)
     }

@@ -183,11 +183,6 @@ package struct PartialRestore {
     }
 }
 
-// Prefixes.
-extension Note {
-    static let seasons = Array(SeasonNote(window: "", season: "").prefix.prefix(1))
-}
-
 extension Shard {
     package var partialRestore: PartialRestore { PartialRestore(shard: self) }
 }

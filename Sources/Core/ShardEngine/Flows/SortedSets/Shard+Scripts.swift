@@ -14,6 +14,10 @@ extension Shard {
     {
         let (outer, own) = (savepoint, Savepoint(of: account(of: project), in: self))
         let (byteCount, operationCount, cause, start) = (record.byteCount, record.operationCount, record.cause, time)
+        own.willChange(self) { [unowned self] in
+            let watches = values.watches
+            return { self.values.watches = watches }
+        }
         adoptions.beginChange()
         defer { adoptions.endChange(into: &record) }
         savepoint = own

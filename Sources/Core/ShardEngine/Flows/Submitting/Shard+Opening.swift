@@ -87,4 +87,15 @@ extension Shard {
         dimensionValues.startCounting(in: leaderboard, into: &record)
         groups.lockGroups(afterOpening: season, of: window.name, in: leaderboard, into: &record)
     }
+
+    func apply(_ operation: OpenSeasonOperation) {
+        let leaderboard = residentLeaderboard(operation.leaderboard)
+        leaderboard.openSeason(operation)
+        largeSnapshots.watch(leaderboard)
+        if operation.isBackfill {
+            let key = SeasonNote(window: operation.window, season: operation.season).backfill
+            leaderboard.changeNotes { $0[key] = [] }
+        }
+        changed(leaderboard)
+    }
 }

@@ -71,7 +71,9 @@ extension Submitter {
     {
         if passage.isChecked { try requireLeave(for: operation, in: leaderboard, at: now) }
         let share = shard.quotas.share(of: operation.user, from: operation.network, in: leaderboard, at: now)
-        if passage.isChecked { try share?.require(operation, in: leaderboard) }
+        if passage.isChecked {
+            try share?.require(operation, in: leaderboard) { leaderboard.isDeclared($0.utf8, dimension: $1) }
+        }
         return share
     }
 

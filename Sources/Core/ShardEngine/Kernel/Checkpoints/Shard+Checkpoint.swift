@@ -28,7 +28,7 @@ struct ShardSnapshot {
     var manifest: ShardManifest
     let parts: [Part]
     var folded: [FoldedPart]
-    var requests: RequestWrites
+    var loosePieces: any PieceWrites
     /// Pieces that only the previous checkpoint needed. Removed with this one.
     let removals: [StoredPiece]
     /// Number of pending retirements that this checkpoint includes.
@@ -86,13 +86,13 @@ extension Shard {
         let tables = tables
         for table in tables where !table.isEmpty { version = max(version, table.section.version) }
         for table in tables where table.section.version <= version { table.write(to: &writer, forHash: false) }
-        let requestWrites = idempotencyKeys.beginRequestWrites(withIndexes: true)
+        let loose = Components.beginLoosePieces(of: self)
         let manifest = ShardManifest(
             generation: generation, position: position, number: number, hash: hash, epoch: epoch, time: time,
             nextNumber: nextNumber, nextSerial: checkpoints.nextSerial, leaderboards: entries, retired: retired,
-            tables: writer.bytes, requestSerials: idempotencyKeys.archive.serials, version: version)
+            tables: writer.bytes, requestSerials: loose.serials, version: version)
         checkpoints.snapshot = ShardSnapshot(
-            manifest: manifest, parts: parts, folded: folded, requests: requestWrites,
+            manifest: manifest, parts: parts, folded: folded, loosePieces: loose.writes,
             removals: checkpoints.retiredByLast,
             pendingRetirementCount: pendingCount)
         isDirty = false
@@ -123,7 +123,7 @@ extension Shard {
             snapshot.nextFolded += 1
             bytes += FoldedPart.unfoldingBytes
         }
-        while bytes < byteCount, let piece = snapshot.requests.next() {
+        while bytes < byteCount, let piece = snapshot.loosePieces.next() {
             pieces.append(piece)
             bytes += piece.bytes.count
         }
@@ -152,7 +152,7 @@ extension Shard {
             retireIfDeleted(part.leaderboard, part.pieces)
         }
         for part in snapshot.folded { retireIfDeleted(part.leaderboard, part.complete()) }
-        idempotencyKeys.complete(snapshot.requests)
+        snapshot.loosePieces.complete(in: self)
         checkpoints.retiredByLast = snapshot.manifest.retired
         checkpoints.pendingRetirements.removeFirst(snapshot.pendingRetirementCount)
         self.checkpoints.snapshot = nil

@@ -167,3 +167,12 @@ package struct StoredPieces: Hashable, Sendable {
         return chunks.filter { !kept.contains($0) } + Self.pieces(ofAttachments: replaced)
     }
 }
+
+extension StoredPiece {
+    /// A page or an index of request keys. Like pages of notes, they are stored as entry chunks.
+    init(requests serial: UInt64) { self.init(kind: .entryChunk, serial: serial) }
+
+    static func requests(_ serials: [UInt64]) -> [StoredPiece] {
+        serials.compactMap { $0 == 0 ? nil : StoredPiece(requests: $0) }
+    }
+}

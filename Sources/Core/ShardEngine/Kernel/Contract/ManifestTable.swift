@@ -1,4 +1,3 @@
-import Leaderboards
 import ShardModel
 
 /// State outside leaderboards, which is always in memory. Every manifest of the shard has all of it.
@@ -11,9 +10,6 @@ protocol ManifestTable {
     /// - Parameter forHash: whether to write what all replicas have in common, rather than what `read` needs
     func write(to writer: inout ByteWriter, forHash: Bool)
     func read(from reader: inout ByteReader, of manifest: ShardManifest) throws(ByteReader.Problem)
-    /// Adds what leaves with some projects, and with the keys that have a destination.
-    func pack(into set: inout MigrationSet, projects goes: (String) -> Bool, keys destination: (LeaderboardKey) -> Int?)
-    func admit(_ unpacked: UnpackedParcel)
     /// Drops what the shard's children have taken.
     func dropMoved(by division: Division)
     /// Called before a parent fills the shard, since an earlier attempt may have failed.

@@ -4,13 +4,19 @@ import ShardModel
 ///
 /// Components only add to the plan, so that nothing has changed if the record turns out to be too short for it.
 final class PlayerErasure {
+    struct LevelChange {
+        /// An upper bound for what `run` logs.
+        let byteCount: (_ level: Leaderboard) -> Int
+        let run: (_ level: Leaderboard, inout RecordBuilder) -> Void
+    }
+
     let user: [UInt8]
     let leaderboard: Leaderboard
     let kind: ErasureKind
     /// Together they may log as much as one score. They must not capture the plan.
     var changes: [DeferredChange] = []
-    /// Set if the player keeps their places in the closed seasons of levels.
-    var keptInParts: ErasedMember?
+    /// For each level that has the player, right before they leave it.
+    var levelChanges: [LevelChange] = []
     private var removals: [NoteOperation] = []
     private var lastChanges: [(byteCount: Int, run: DeferredChange)] = []
     private let shard: Shard
@@ -54,13 +60,11 @@ final class PlayerErasure {
 
     /// An upper bound for what `run(inPart:)` logs in any one of some parts, besides the withdrawal.
     func byteCount(inEachOf parts: [Leaderboard]) -> Int {
-        keptInParts == nil ? 0 : parts.map { shard.results.byteCount(toKeepPlacesIn: $0, of: leaderboard) }.max() ?? 0
+        levelChanges.reduce(0) { $0 + (parts.map($1.byteCount).max() ?? 0) }
     }
 
     func run(inPart part: Leaderboard, _ record: inout RecordBuilder) {
-        if let keptInParts, user.withUnsafeBytes(part.findMember) != nil {
-            shard.results.keepPlaces(as: keptInParts, in: part, of: leaderboard, &record)
-        }
+        for change in levelChanges where user.withUnsafeBytes(part.findMember) != nil { change.run(part, &record) }
         _ = user.withUnsafeBytes { shard.erase($0, from: part, into: &record) }
     }
 }

@@ -1,4 +1,3 @@
-import Leaderboards
 import ShardModel
 
 /// What eviction spares while a request loads many levels. Otherwise the first would leave before the last had arrived,
@@ -15,7 +14,7 @@ package struct AwaitedLevels {
             case .season(let number, let window, let season):
                 addWhole(of: number, in: shard)
                 seasons.insert(SeasonName(window: window, id: season))
-            case .snapshot, .standings, .hold, .requests: break
+            case .snapshot, .standings, .hold, .lookup: break
             }
         }
     }

@@ -54,7 +54,7 @@ package struct KeyHolds {
     }
 
     mutating func lock(_ key: LeaderboardKey, for crossing: UInt64) {
-        locks[key] = (crossing, age + CrossShardTransactions.lockTerm)
+        locks[key] = (crossing, age + Self.lockTerm)
     }
 
     mutating func unlock(_ key: LeaderboardKey, of crossing: UInt64) {
@@ -128,7 +128,10 @@ package struct KeyHolds {
         for (key, lock) in locks where lock.end <= age { unlock(key, of: lock.crossing) }
     }
 
-    package mutating func releaseAll() { pass(CrossShardTransactions.lockTerm) }
+    package mutating func releaseAll() { pass(Self.lockTerm) }
 
     package mutating func takeNews() -> Bool { exchange(&hasNews, with: false) }
+
+    /// How long a lock waits for its crossing, whose other shards may be without an owner.
+    static let lockTerm = Duration.seconds(30)
 }

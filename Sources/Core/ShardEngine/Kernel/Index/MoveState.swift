@@ -53,20 +53,24 @@ struct MoveSection: ManifestTable {
         shard.moves = try reader.readValue()
     }
 
-    func pack(into set: inout MigrationSet, projects goes: (String) -> Bool, keys destination: (LeaderboardKey) -> Int?)
-    {
-        for move in shard.moves.sortedHomes {
-            if let child = destination(move.key) { set.shares[child, default: Parcel()].homes.append(move) }
-        }
-    }
-
-    func admit(_ unpacked: UnpackedParcel) {
-        for move in unpacked.parcel.homes { shard.moves.homes[move.key] = move }
-    }
-
     func dropMoved(by division: Division) {
         shard.moves.homes = shard.moves.homes.filter { shard.keeps($0.key, after: division) }
     }
 
     func removeAll() { shard.moves = MoveState() }
+}
+
+/// Names a parcel.
+package struct ParcelLabel: Hashable, FieldCoded {
+    /// The mark of the child that it fills; 0 for a shard that serves.
+    package let attempt: UInt64
+    /// Another one for each parcel.
+    package let number: UInt64
+
+    package init(attempt: UInt64 = 0, number: UInt64) {
+        self.attempt = attempt
+        self.number = number
+    }
+
+    package static let layout = Layout(Self.init, .varint(\.attempt), .fixed(\.number))
 }

@@ -51,17 +51,14 @@ extension Shard {
         leaderboards[operation.leaderboard] = .resident(leaderboard)
         numbers.insert(key, leaderboard.kind, number: leaderboard.number)
         bookkeeping.addedKeyCount &+= 1
-        values.watches.noteChange(of: key)
+        Components.didAdd(key, to: self)
         recent.removeAll()
         changed(leaderboard)
     }
 
     func apply(_ operation: RedefineOperation) {
         let leaderboard = residentLeaderboard(operation.leaderboard)
-        // Outcomes belong to the whole leaderboard. Searching them for thousands of parts would take long.
-        if leaderboard.kind.policy.isListed {
-            idempotencyKeys.rewriteOutcomes(of: leaderboard, for: operation.definition)
-        }
+        Components.willRedefine(leaderboard, as: operation.definition, in: self)
         leaderboard.redefine(operation.definition, at: time)
         changed(leaderboard)
         // Something may be due earlier now.
@@ -72,7 +69,7 @@ extension Shard {
     func applyDeletion(of number: UInt32, isCounted: Bool = true) {
         guard let residency = leaderboards.removeValue(forKey: number) else { return }
         numbers.remove(residency.key)
-        dimensionValues.sweeps[number] = nil
+        Components.didDelete(number, from: self)
         deadlines[number] = nil
         let size: LeaderboardSize
         switch residency {

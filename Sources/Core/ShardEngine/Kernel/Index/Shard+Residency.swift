@@ -13,8 +13,8 @@ package enum MissingPiece: Hashable, Sendable {
     case standings(leaderboard: UInt32)
     /// A transaction has yet to decide about a user's entries. There is nothing to load, only to wait for.
     case hold(leaderboard: UInt32, user: [UInt8])
-    /// Pages or indexes of request keys.
-    indirect case requests(RequestLookup)
+    /// Pieces that belong to no leaderboard.
+    indirect case lookup(AnyPieceLookup)
 }
 
 extension Shard {
@@ -34,14 +34,16 @@ extension Shard {
         guard hasStored, let number = numbers[key], case .resident(let leaderboard)? = leaderboards[number] else {
             return []
         }
-        return withParts ? missingParts(of: leaderboard) : reviews.missingForRules(of: leaderboard)
+        return withParts ? missingParts(of: leaderboard) : Components.missing(toWrite: leaderboard, in: self)
     }
 
     /// The pieces to load for a query.
     package func missing(for key: LeaderboardKey, _ selector: BoardSelector, now: Timestamp) -> [MissingPiece] {
         if !hasStored, selector.window == nil, !selector.isStandings { return [] }
         guard let whole = inMemory(key) else { return missingWhole(key).map { [$0] } ?? [] }
-        if selector.isStandings, let piece = overall.missing(for: selector, of: whole, now: now) { return [piece] }
+        if selector.isStandings, let piece = Components.missing(toDerive: selector, of: whole, in: self, now: now) {
+            return [piece]
+        }
         let now = whole.time(at: now)
         guard let part = partNumber(of: selector, in: whole) else { return whole.missingSeason(selector, now: now) }
         switch leaderboards[part] {

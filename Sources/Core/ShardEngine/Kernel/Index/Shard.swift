@@ -16,7 +16,7 @@ package final class Shard {
     let limits: RankForest.Limits
 
     /// By number. Use `sortedNumbers` for a stable order.
-    var leaderboards = SegmentedDictionary<Residency>() { didSet { values.forgetLastStore() } }
+    var leaderboards = SegmentedDictionary<Residency>() { didSet { Components.didChangeIndex(of: self) } }
     var numbers = LeaderboardIndex() { didSet { bookkeeping.keysVersion &+= 1 } }
     var bookkeeping = IndexBookkeeping()
     var nextNumber: UInt32 = 1
@@ -178,7 +178,7 @@ package final class Shard {
         leaderboards[leaderboard.number] = .resident(leaderboard)
         numbers.insert(leaderboard.key, leaderboard.kind, number: leaderboard.number)
         deadlines[leaderboard.number] = leaderboard.deadline
-        values.watches.noteChange(of: leaderboard.key)
+        Components.didAdd(leaderboard.key, to: self)
     }
 
     /// Call this after every change of a leaderboard.
@@ -191,10 +191,7 @@ package final class Shard {
         isDirty = true
         quotas.noteScratch(of: leaderboard)
         leaderboard.settle()
-        if leaderboard.isPlainSet { return }
-        dimensionValues.noteChange(of: leaderboard)
-        if leaderboard.kind.isPart { overall.noteChange(ofPart: leaderboard.number) }
-        if leaderboard.changeCount % 256 == 0 { largeSnapshots.watch(leaderboard) }
+        Components.didChange(leaderboard, in: self)
     }
 
     /// The record that must be durable before the current contents of `key` can be shown.

@@ -23,8 +23,8 @@ package struct ShardSettings: Hashable, Sendable {
     package var flaggedCountMax = 100_000
     /// Maximum number of values of a run dimension.
     package var partCountMax = LeaderboardPart.countMax
-    /// Maximum number of entries in a shard's `UploadTable`.
-    package var uploadCountMax = UploadTable.countMax
+    /// Maximum number of uploads whose progress a shard remembers.
+    package var uploadCountMax = 10_000
     /// Maximum number of a project's API keys whose requests are counted separately.
     package var keyAccountCountMax = 4096
     /// How long a deleted leaderboard can be brought back. The owner logs it, so nodes may differ.

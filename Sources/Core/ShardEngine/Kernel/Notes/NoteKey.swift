@@ -45,4 +45,6 @@ extension Note {
             return nil
         }
     }
+
+    static let seasons = Array(SeasonNote(window: "", season: "").prefix.prefix(1))
 }

@@ -28,7 +28,6 @@ extension Leaderboard {
     func withdraw(_ user: UnsafeRawBufferPointer, at time: Timestamp, forgetting: Bool = false) -> Bool {
         guard let member = members.table.find(user) else { return false }
         _ = removeFromOpenBoards(member)
-        members.removeAttachments(of: user)
         guard hasClosedSeasons else {
             if forgetting { members.forget(member) } else { members.release(member) }
             return true

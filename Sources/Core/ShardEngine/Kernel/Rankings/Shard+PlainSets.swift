@@ -65,7 +65,7 @@ extension Shard {
 
     /// Deletes a set, or a leaderboard with all its boards.
     package func delete(_ set: SortedSet, into record: inout RecordBuilder) {
-        if set.isPlain { adoptions.noteDeletion(of: set.leaderboard.key, &record) }
+        if set.isPlain { Components.willDelete(set: set.leaderboard.key, in: self, into: &record) }
         deleteParts(of: set.leaderboard.number, into: &record)
         discard(set.leaderboard.number, into: &record)
     }

@@ -11,7 +11,7 @@ extension Shard {
         if selector.isDefault {
             return BoardView(board: whole.allTime, season: nil, sharesRanks: !whole.form.rules.ranksAreUnique)
         }
-        if selector.isStandings { return try overall.view(of: whole, selector, now: now) }
+        if selector.isStandings { return try Components.derivedView(of: whole, selector, in: self, now: now) }
         let now = whole.time(at: now)
         var view = try view(of: whole, in: whole, selector, now: now)
         guard let dimension = selector.dimension else { return view }

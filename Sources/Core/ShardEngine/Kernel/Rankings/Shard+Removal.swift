@@ -21,8 +21,7 @@ extension Shard {
     func apply(_ operation: RemovalOperation) -> Bool {
         let leaderboard = residentLeaderboard(operation.leaderboard)
         savepoint?.willChange(operation.user, in: leaderboard)
-        strikes.noteRemovalInStrikes(of: operation.user, from: leaderboard, includingSealed: false)
-        inboxes.dropNotes(of: operation.user, from: leaderboard)
+        Components.willRemove(operation.user, from: leaderboard, includingSealed: false, in: self)
         let wasThere = leaderboard.remove(operation.user, at: time)
         if wasThere, leaderboard.isPlainSet { leaderboard.account?.counters.setEntriesChanged &+= 1 }
         changed(leaderboard)
@@ -35,9 +34,7 @@ extension Shard {
         guard let member = leaderboard.members.table.find(operation.user),
             leaderboard.loss(of: member) == operation.loss
         else { return false }
-        strikes.noteRemovalInStrikes(
-            of: operation.user, from: leaderboard, includingSealed: operation.reach != .expired)
-        inboxes.dropNotes(of: operation.user, from: leaderboard)
+        Components.willRemove(operation.user, from: leaderboard, includingSealed: operation.reach != .expired, in: self)
         let wasThere =
             operation.reach == .expired
             ? leaderboard.remove(operation.user, at: time)

@@ -12,18 +12,16 @@ final class Savepoint {
     /// They restore the bookkeeping, which the inverses change as well.
     private var resets: [() -> Void] = []
     private var changed: Set<ObjectIdentifier> = []
-    private var stores: Set<ObjectIdentifier> = []
-    private var hasSavedAdoptions = false
+    private var saved: Set<ObjectIdentifier> = []
     /// What can't be undone, and therefore waits until the changes are kept.
     var deferred: [() -> Void] = []
 
     init(of account: UsageAccount, in shard: Shard) {
         self.shard = shard
         let (counters, time, isDirty) = (account.counters, shard.time, shard.isDirty)
-        let (watches, retiredCount) = (shard.values.watches, shard.checkpoints.pendingRetirements.count)
+        let retiredCount = shard.checkpoints.pendingRetirements.count
         resets.append {
             (account.counters, shard.time, shard.isDirty) = (counters, time, isDirty)
-            shard.values.watches = watches
             shard.checkpoints.pendingRetirements.removeSubrange(retiredCount...)
         }
     }
@@ -63,7 +61,7 @@ final class Savepoint {
     }
 
     func willChangeValues(on store: Leaderboard) {
-        guard stores.insert(ObjectIdentifier(store)).inserted else { return }
+        guard saved.insert(ObjectIdentifier(store)).inserted else { return }
         let (notes, nextExpiry) = (store.members.notes, store.nextExpiry)
         inverses.append {
             store.changeNotes { $0 = notes }
@@ -72,9 +70,11 @@ final class Savepoint {
         }
     }
 
-    func willChangeAdoptions(of account: UsageAccount) {
-        if exchange(&hasSavedAdoptions, with: true) { return }
-        resets.append { [adoptions = account.adoptions] in account.replaceAdoptions(adoptions) }
+    /// Saves a value of an object before its first change.
+    ///
+    /// - Parameter save: returns what restores it
+    func willChange(_ owner: AnyObject, save: () -> () -> Void) {
+        if saved.insert(ObjectIdentifier(owner)).inserted { resets.append(save()) }
     }
 
     func willChangeDeadline(of set: Leaderboard) {

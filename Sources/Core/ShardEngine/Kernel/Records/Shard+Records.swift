@@ -24,10 +24,7 @@ extension Shard {
         time = now
         // What follows can't be rolled back, so it waits until the changes are kept.
         if savepoint != nil { return }
-        idempotencyKeys.requests.forget(before: now)
-        idempotencyKeys.archive.expire(at: now, retiring: &checkpoints.pendingRetirements)
-        uploads.table.forget(before: now)
-        if !exports.frozen.isEmpty { exports.expireExports(at: now) }
+        Components.didAdvanceTime(to: now, in: self)
         if let end = moves.parcel?.expiresAt, end <= now { moves.parcel = nil }
     }
 
@@ -60,8 +57,7 @@ extension Shard {
         let leaderboard = residentLeaderboard(operation.leaderboard)
         operation.apply(to: leaderboard)
         mayHaveNotes = true
-        if operation.tag == .reviewRules || operation.tag == .review { reviews.listAsReviewed(leaderboard.key) }
-        if operation.tag == .run || operation.tag == .dropRuns { leaderboard.listBacklog(in: self) }
+        operation.didApply(to: leaderboard, in: self)
         changed(leaderboard)
         leaderboard.enlist()
     }

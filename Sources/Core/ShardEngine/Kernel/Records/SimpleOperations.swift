@@ -3,6 +3,12 @@ import ShardModel
 /// An operation that begins with u32 the number of a leaderboard, can't fail and has no outcome.
 protocol SimpleOperation: LeaderboardOperation, ByteCoded {
     func apply(to leaderboard: Leaderboard)
+    /// For what the shard keeps about the leaderboard.
+    func didApply(to leaderboard: Leaderboard, in shard: Shard)
+}
+
+extension SimpleOperation {
+    func didApply(to leaderboard: Leaderboard, in shard: Shard) {}
 }
 
 /// Operation 28, changes notes: run key, u8 1 and the value as a run; or 0, to remove all whose keys begin so.

@@ -41,11 +41,8 @@ extension Shard {
             holder = owner
         }
         for slot in leaderboard.surplus(after: closed, keeping: kept, includingEarlier: isFirst)
-        where record.hasSpareRoom && !holder.needs(slot, ofPart: holder !== leaderboard) {
-            let (key, end) = (Note.lastDropped(of: slot.window), slot.season.end ?? .never)
-            if leaderboard.hasResult(slot), leaderboard[key].map({ $0.at < end }) ?? true {
-                note(key, Milestone(reviewCount: leaderboard.reviewCount, at: end), in: leaderboard, &record)
-            }
+        where record.hasSpareRoom && !Components.needs(slot, of: leaderboard, whole: holder) {
+            Components.willDrop(slot, of: leaderboard, in: self, into: &record)
             startCleanupIfLarge(of: leaderboard, into: &record)
             var operation = DropSeasonOperation(
                 leaderboard: leaderboard.number, window: slot.window, season: slot.season.id)

@@ -1,8 +1,7 @@
 import Leaderboards
 import ShardModel
 
-// A season opens with its first score, and closes exactly once after its end. Both are operations in a record, so that
-// all replicas agree on the moment.
+// A season closes exactly once after its end. That is an operation in a record, so that all replicas agree on the moment.
 extension Shard {
     /// Seals an open season.
     func close(_ slot: Leaderboard.SeasonSlot, of leaderboard: Leaderboard, into record: inout RecordBuilder) {
@@ -16,7 +15,7 @@ extension Shard {
         into record: inout RecordBuilder
     ) {
         var dropped: [SeasonName] = []
-        defer { drafts.closeInDraft(slot, dropping: dropped, of: leaderboard, into: &record) }
+        defer { Components.didClose(slot, dropping: dropped, of: leaderboard, in: self, into: &record) }
         if slot.isDraft { return }
         let board = leaderboard.takeSnapshot(for: slot) ?? slot.board
         if let board, board !== slot.board { record.work += board.count / 64 }
@@ -27,7 +26,7 @@ extension Shard {
         // Nobody is told of parts.
         if !leaderboard.kind.isPart {
             operation.first = board.map(leaderboard.firstEntries) ?? []
-            (operation.isBackfill, operation.identity) = (isBackfill, leaderboard.identity(of: slot))
+            (operation.isBackfill, operation.identity) = (isBackfill, Components.identity(of: slot, in: leaderboard))
         }
         apply(log(operation, into: &record))
         broadcast(.closing(leaderboard, slot, wasBackfill: isBackfill), into: &record)
@@ -77,22 +76,11 @@ extension Shard {
         }
     }
 
-    func apply(_ operation: OpenSeasonOperation) {
-        let leaderboard = residentLeaderboard(operation.leaderboard)
-        leaderboard.openSeason(operation)
-        largeSnapshots.watch(leaderboard)
-        if operation.isBackfill {
-            let key = SeasonNote(window: operation.window, season: operation.season).backfill
-            leaderboard.changeNotes { $0[key] = [] }
-        }
-        changed(leaderboard)
-    }
-
     func apply(_ operation: CloseSeasonOperation) {
         let leaderboard = residentLeaderboard(operation.leaderboard)
         guard let index = leaderboard.index(ofSeason: operation.season, window: operation.window) else { return }
         leaderboard.closeSeason(at: index)
-        largeSnapshots.noteClosing(in: operation.window, of: leaderboard)
+        Components.didSeal(in: operation.window, of: leaderboard, in: self)
         if operation.identity != nil {
             leaderboard.setClosing(leaderboard.closing(of: leaderboard.seasons[index]), at: index)
         }

@@ -42,25 +42,12 @@ extension Quotas {
         noteScratch(Holdings(entries: set.members.size.entries, storedBytes: set.members.size.storedBytes), of: set.key)
     }
 
-    /// - Parameter growth: of the value store, by this change
-    func noteScratch(after change: ValueChange, of key: LeaderboardKey, growth: Int) {
-        if case .rename(let id) = change {
-            let new = LeaderboardKey(project: key.project, id: id)
-            if new.isHidden {
-                noteScratch(
-                    shard.values.value(new, at: shard.time).map { Holdings(storedBytes: $0.byteCount) }, of: new)
-            }
-        } else if key.isHidden, growth > 0 {
-            noteScratch(Holdings(storedBytes: scratchSize(of: key).storedBytes + growth), of: key)
-        }
-    }
-
     /// The key was deleted or renamed.
     func dropScratch(of key: LeaderboardKey) {
         if key.isHidden { shard.usage[key.project]?.scratch.set(nil, of: key.id, at: shard.time) }
     }
 
-    private func noteScratch(_ size: Holdings?, of key: LeaderboardKey) {
+    func noteScratch(_ size: Holdings?, of key: LeaderboardKey) {
         guard let account = shard.usage[key.project], account.tally != nil else { return }
         switch key.purpose {
         case .staged, .leaving, .intent, .footprint, .lock: account.scratch.set(size, of: key.id, at: shard.time)

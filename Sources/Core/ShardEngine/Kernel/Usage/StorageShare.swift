@@ -27,7 +27,10 @@ struct StorageShare {
 
     // MARK: Scores
 
-    func require(_ operation: SubmissionOperation, in whole: Leaderboard) throws(Refusal) {
+    /// - Parameter isDeclared: whether the studio has set up a level, which then uses no share
+    func require(
+        _ operation: SubmissionOperation, in whole: Leaderboard, isDeclared: (_ level: String, _ dimension: Int) -> Bool
+    ) throws(Refusal) {
         if account.allowance.hasSizeLimit, planBound(on: whole.growthMax(by: operation)) != nil {
             let growth = try growth(by: operation, in: whole).holdings
             // Players who have their entries keep playing in a full game.
@@ -39,7 +42,7 @@ struct StorageShare {
             guard let bound = account.ledger.bound(on: 1, in: pool, for: sender),
                 whole.form.definition.allowedValues[dimension] == nil,
                 let part = newParts(of: operation, in: whole).first(where: { $0.dimension == dimension }),
-                !whole.isDeclared(part.value.utf8, dimension: index)
+                !isDeclared(part.value, index)
             else { continue }
             throw bound.refusal(Refusal.shareUsed, "values of dimension \(dimension)")
         }

@@ -145,13 +145,6 @@ struct UsageSection: ManifestTable {
         try shard.usage.read(from: &reader)
     }
 
-    func pack(into set: inout MigrationSet, projects goes: (String) -> Bool, keys destination: (LeaderboardKey) -> Int?)
-    {
-        set.counters = shard.usage.sorted.map { ($0.project, $0.counters) }
-    }
-
-    func admit(_ unpacked: UnpackedParcel) {}
-
     func dropMoved(by division: Division) {}
 
     func removeAll() {}

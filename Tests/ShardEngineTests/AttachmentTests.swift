@@ -34,7 +34,7 @@ struct AttachmentTests {
         try harness.load(harness.shard.missingAltogether)
         defer { harness.commit() }
         return try harness.command { shard, record in
-            shard.attachments.submitWithAttachment(sent, project: "p", upload: UInt64(score), into: &record)
+            shard.submitter.submitWithAttachment(sent, project: "p", upload: UInt64(score), into: &record)
         }.get()
     }
 

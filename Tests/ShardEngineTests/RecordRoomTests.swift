@@ -113,7 +113,7 @@ struct RecordRoomTests {
             defer { harness.commit() }
             return harness.command { shard, record throws(Refusal) in
                 let (start, reserved) = (record.byteCount, shard.byteCount(toEnter: batch, in: whole, &record))
-                _ = try shard.atomicSubmissions.decide(
+                _ = try shard.jointSubmitter.decide(
                     Transaction(startedAt: record.time, number: 1), batch, in: key, for: [], into: &record)
                 return (record.byteCount - start, reserved)
             }

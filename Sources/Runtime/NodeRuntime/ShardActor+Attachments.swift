@@ -16,7 +16,7 @@ extension ShardActor {
             await outlastAnnouncement(of: project)
             try admitWrite()
             try admitWaiter(of: project)
-            let missing = shard.attachments.missing(toAttach: batch, project: project)
+            let missing = shard.submitter.missing(toAttach: batch, project: project)
             guard missing.isEmpty else {
                 try await load(missing)
                 continue
@@ -25,7 +25,7 @@ extension ShardActor {
             let done: Positioned<(outcome: SubmissionOutcome?, isPutOff: Bool)> = try await write(
                 "submit attachment", project: project
             ) { shard, record in
-                let outcome = shard.attachments.submitWithAttachment(
+                let outcome = shard.submitter.submitWithAttachment(
                     batch, project: project, upload: upload, into: &record)
                 return (outcome, record.isPutOff)
             }

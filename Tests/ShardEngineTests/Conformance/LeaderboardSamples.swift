@@ -70,7 +70,7 @@ struct AttachmentSample: StateSample {
             let slice = batch.append(user)
             batch.submissions[0].attachment = slice
             let outcome = try project.change(project.board) {
-                $0.attachments.submitWithAttachment(batch, project: project.name, upload: 1, into: &$1)
+                $0.submitter.submitWithAttachment(batch, project: project.name, upload: 1, into: &$1)
             }
             try project.addToHistory(batch, #require(outcome))
         }
@@ -272,7 +272,7 @@ struct TransactionSample: StateSample {
         for user in TestProject.players {
             let transaction = Transaction(startedAt: project.now, number: UInt64(user[0]))
             try project.change(project.board) {
-                try $0.atomicSubmissions.prepare(
+                try $0.jointSubmitter.prepare(
                     transaction, project.batch(user, 5), in: project.board, decider: "b", into: &$1)
             }
         }

@@ -88,7 +88,7 @@ extension TestProject {
         let harness = try cluster[key].loading { $0.missing(for: key, withParts: false) }
         for promise in harness.shard.inMemory(key)?.promises ?? [] {
             try harness.commit {
-                try $0.atomicSubmissions.finish(promise.transaction, isCommitted: false, in: key, into: &$1)
+                try $0.jointSubmitter.finish(promise.transaction, isCommitted: false, in: key, into: &$1)
             }
         }
     }
@@ -189,7 +189,7 @@ extension TestProject {
             guard case .hold? = shard.missing(toErase: user, from: key).first else { continue }
             for promise in shard.inMemory(key)?.promises ?? [] where promise.batch.users.contains(user) {
                 try change(key) {
-                    try $0.atomicSubmissions.finish(promise.transaction, isCommitted: true, in: key, into: &$1)
+                    try $0.jointSubmitter.finish(promise.transaction, isCommitted: true, in: key, into: &$1)
                 }
             }
         }

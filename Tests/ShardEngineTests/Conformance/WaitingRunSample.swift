@@ -54,7 +54,7 @@ extension TestProject {
         batch.submissions[0].attachment = slice
         for _ in 0..<16 {
             let outcome = try change(board) {
-                $0.attachments.submitWithAttachment(batch, project: name, upload: 1, into: &$1)
+                $0.submitter.submitWithAttachment(batch, project: name, upload: 1, into: &$1)
             }
             if let outcome { return outcome }
         }

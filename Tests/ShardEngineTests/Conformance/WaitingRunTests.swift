@@ -151,7 +151,7 @@ struct WaitingRunTests {
         let shard = harness.shard
         shard.quotas.setBudgets { Budget(PlanLimits(entriesMax: 5), used: shard.usage(of: $0).holdings) }
         let outcome = try project.finishRun(bob, 5, attachment: [1, 2, 3]) { $0.attributes = [("car", "red")] }
-        #expect(shard.inMemory(project.board).map(shard.attachments.attachmentBytes) == 6)
+        #expect(shard.inMemory(project.board).map(shard.submitter.attachmentBytes) == 6)
         #expect(try project.finishRun(TestProject.ann, 1).refusal == .planLimit(what: "entries", limit: 5))
         _ = try decide(outcome, .reject)
         #expect(try project.finishRun(TestProject.ann, 1).pendingRun != nil)
@@ -203,7 +203,7 @@ struct WaitingRunTests {
         var (batch, transaction) = (project.batch(bob, 5), Transaction(startedAt: project.now, number: 1))
         batch.offlineSecondsMax = 0
         let outcomes = try project.change(project.board) {
-            try $0.atomicSubmissions.decide(transaction, batch, in: project.board, for: [], into: &$1)
+            try $0.jointSubmitter.decide(transaction, batch, in: project.board, for: [], into: &$1)
         }
         #expect(try outcomes[0].refusal != nil && scores(.pending).isEmpty)
     }

@@ -49,7 +49,7 @@ struct SharedLimitTests {
     private func decide(_ batch: SubmissionBatch, in harness: ShardHarness) throws -> [Bool] {
         defer { harness.commit() }
         return try harness.command { shard, record throws(Refusal) in
-            try shard.atomicSubmissions.decide(transaction, batch, in: key, for: [], into: &record)
+            try shard.jointSubmitter.decide(transaction, batch, in: key, for: [], into: &record)
         }.get().map(\.isFresh)
     }
 
@@ -71,11 +71,11 @@ struct SharedLimitTests {
     func `A promised score counts although others have reached a limit since`(limit: Limit) throws {
         let harness = try harness(limit)
         _ = try harness.command { shard, record throws(Refusal) in
-            try shard.atomicSubmissions.prepare(transaction, batch(1), in: key, decider: "z", into: &record)
+            try shard.jointSubmitter.prepare(transaction, batch(1), in: key, decider: "z", into: &record)
         }.get()
         #expect(try harness.submit(batch(2, 3, 4)).map(\.isAccepted) == [true, true, false])
         let outcomes = try harness.command { shard, record throws(Refusal) in
-            try shard.atomicSubmissions.finish(transaction, isCommitted: true, in: key, into: &record)
+            try shard.jointSubmitter.finish(transaction, isCommitted: true, in: key, into: &record)
         }.get()
         harness.commit()
         #expect(outcomes.map(\.isAccepted) == [true])

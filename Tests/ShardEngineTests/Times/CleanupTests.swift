@@ -79,7 +79,7 @@ struct CleanupTests {
             let slice = batch.append([UInt8](repeating: 7, count: 10))
             batch.submissions[0].attachment = slice
             _ = try harness.command { shard, record in
-                shard.attachments.submitWithAttachment(batch, project: "p", upload: 1, into: &record)
+                shard.submitter.submitWithAttachment(batch, project: "p", upload: 1, into: &record)
             }.get()
             harness.commit()
         }

@@ -26,12 +26,12 @@ package struct TransactionStep: LeaderboardChange, FieldCoded {
         try shard.fences.check(batch, in: key.project, at: record.time)
         return switch kind {
         case .prepare:
-            try shard.atomicSubmissions.prepare(
+            try shard.jointSubmitter.prepare(
                 transaction, batch, in: key, decider: partners.first ?? "", into: &record)
-        case .decide: try shard.atomicSubmissions.decide(transaction, batch, in: key, for: partners, into: &record)
-        case .recall: try shard.atomicSubmissions.recall(batch, in: key, into: &record)
+        case .decide: try shard.jointSubmitter.decide(transaction, batch, in: key, for: partners, into: &record)
+        case .recall: try shard.jointSubmitter.recall(batch, in: key, into: &record)
         case .commit, .release:
-            try shard.atomicSubmissions.finish(transaction, isCommitted: kind == .commit, in: key, into: &record)
+            try shard.jointSubmitter.finish(transaction, isCommitted: kind == .commit, in: key, into: &record)
         }
     }
 

@@ -22,13 +22,14 @@ extension Adoptions {
     /// Enters a score from HTTP. The outcome's ranks count from the lowest visible score, like reads.
     func enter(
         _ operation: SubmissionOperation, into set: Leaderboard, under overlay: SetOverlay,
-        outcome: inout SubmissionOutcome, _ record: inout RecordBuilder
+        outcome: inout SubmissionOutcome, _ record: inout RecordBuilder,
+        entering enter: (inout SubmissionOutcome, inout RecordBuilder) throws(Refusal) -> Void
     ) throws(Refusal) {
         let (user, previous) = (operation.user, overlay.standing(of: operation.user, in: .ascending))
         let isEvent = overlay.adoption != nil && previous?.score != operation.score
         if isEvent { try screen(operation.score.value(0).double, of: user, in: set, &record) }
         let before = set.adoptedStanding(of: user)
-        try shard.enter(operation, into: set, outcome: &outcome, &record)
+        try enter(&outcome, &record)
         if set.members.hasMarks { shard.carryOut(UnmarkOperation(leaderboard: set.number), into: &record) }
         if isEvent { logChange(of: user, from: before, in: set, &record) }
         let current = overlay.standing(of: user, in: .ascending)

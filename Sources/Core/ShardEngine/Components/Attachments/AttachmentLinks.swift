@@ -1,4 +1,5 @@
 import Leaderboards
+import RankTrees
 import ShardModel
 
 // Links follow their entries in the code that applies operations, so only adding an attachment needs one of its own.
@@ -165,5 +166,25 @@ extension Leaderboard {
             members.setTag(tags[slot.name], of: slot.name.counterpart)
             members.setTag(tags[slot.name.counterpart], of: slot.name)
         }
+    }
+}
+
+extension Leaderboard {
+    /// The attachment's size if the score may set an entry, less the attachments that it frees.
+    func attachmentGrowth(by operation: SubmissionOperation, windows: [WindowDefinition]) throws(Refusal)
+        -> Int
+    {
+        guard let member = members.table.find(operation.user) else { return operation.attachmentByteCount }
+        var timed = operation
+        timed.goesByTime = true
+        let boards: [Board]
+        do { boards = try boardsTakingMetadata(from: timed, of: member) } catch { throw .score(error) }
+        let opensSeason = windows.contains {
+            $0.snapshotsKept == nil && index(ofSeasonAt: operation.at, window: $0.name) == nil
+                && $0.season(at: operation.at) != nil
+        }
+        guard !boards.isEmpty || opensSeason || draft != nil else { return 0 }
+        let replaced = boards.compactMap { board in board.slot(of: member).flatMap(board.attachmentLink(at:)) }
+        return operation.attachmentByteCount - (members.states.attachments?.bytesFreed(byReleasing: replaced) ?? 0)
     }
 }

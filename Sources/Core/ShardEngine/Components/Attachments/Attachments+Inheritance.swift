@@ -34,7 +34,7 @@ extension Attachments {
             }
         }
         guard let first = heirs.first,
-            attachmentBytes(of: whole) + first.link.byteCount <= shard.settings.attachmentByteCountMax
+            shard.submitter.attachmentBytes(of: whole) + first.link.byteCount <= shard.settings.attachmentByteCountMax
         else { return EntryAttachment() }
         let source = first.holder.members.attachment(first.link)
         guard read.digest == source.digest, let bytes = read.bytes else { return source }

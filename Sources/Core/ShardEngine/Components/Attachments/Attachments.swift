@@ -1,5 +1,5 @@
 import Leaderboards
-package import ShardModel
+import ShardModel
 
 extension RecordRoom {
     /// How much of an attachment one step logs.
@@ -16,32 +16,6 @@ package struct Attachments {
 
     /// After this time, staged parts belong to a request that has failed.
     private static let stagingTimeout = Duration.seconds(60)
-
-    /// Takes the next step of a score with an attachment. Returns nil after staging a part, or if it was put off: call it
-    /// again in another record. The last step enters the score and its attachment together.
-    ///
-    /// - Parameter upload: a random number that is the same in all steps
-    ///
-    /// Precondition: `batch.hasAttachment`, and the pieces returned by `missing(toAttach:project:)` are loaded.
-    package func submitWithAttachment(
-        _ batch: SubmissionBatch, project: String, upload: UInt64, into record: inout RecordBuilder
-    ) -> SubmissionOutcome? {
-        let submission = batch.submissions[0]
-        let key = LeaderboardKey(project: project, id: batch.string(submission.leaderboard))
-        let whole: Leaderboard
-        do { whole = try shard.defined(key, at: record.time) } catch {
-            return SubmissionOutcome(status: .refused(error))
-        }
-        removeAbandonedParts(of: whole, &record)
-        let outcome: SubmissionOutcome?
-        do { outcome = try advance(batch, in: whole, upload: upload, &record) } catch {
-            outcome = record.isPutOff ? nil : SubmissionOutcome(status: .refused(error))
-        }
-        if outcome != nil {
-            shard.removeNotes(AttachmentNote.upload(upload, of: Array(batch.text(submission.user))), of: whole, &record)
-        }
-        return outcome
-    }
 
     /// Returns false if the operation doesn't fit the shard.
     func apply(_ operation: AttachOperation) -> Bool {
@@ -70,35 +44,6 @@ package struct Attachments {
             leaderboard.enlist()
         }
         return true
-    }
-
-    private func advance(_ batch: SubmissionBatch, in whole: Leaderboard, upload: UInt64, _ record: inout RecordBuilder)
-        throws(Refusal) -> SubmissionOutcome?
-    {
-        try shard.fences.check(batch, in: whole.key.project, at: record.time)
-        let trial = try submitOnlyScore(of: batch, project: whole.key.project, .trial, &record)
-        if trial.isReplay { return trial }
-        let submission = batch.submissions[0]
-        let (user, attachment) = (Array(batch.text(submission.user)), batch.text(submission.attachment))
-        let parts = batch.text(submission.attributes).withUnsafeBytes { whole.parts(of: $0) }
-        let prefix = AttachmentNote.upload(upload, of: user)
-        guard let next = lastPart(of: attachment, stagedAt: prefix, in: whole, &record) else { return nil }
-
-        let extra = whole.form.hasRunRule ? record.room.runByteCountMax : 0
-        try shard.reserveRoom(for: batch, in: whole, extra: next.count + extra, &record)
-        let account = shard.account(of: whole.key.project)
-        var (outcome, chargedBytes) = (trial, account.holdings.storedBytes)
-        let isAttached = try attach(next, upload: upload, of: user, in: whole, parts, &record) {
-            record throws(Refusal) in
-            outcome = try submitOnlyScore(of: batch, project: whole.key.project, .usual, &record)
-            // The score has paid for its own growth, or has freed the attachments that this one replaces.
-            chargedBytes = max(chargedBytes, account.holdings.storedBytes)
-        }
-        guard isAttached else { return outcome }
-        let share = user.withUnsafeBytes { shard.quotas.share(of: $0, from: batch.network, in: whole, at: record.time) }
-        share?.charge(
-            attachmentBytes: account.holdings.storedBytes - chargedBytes, in: whole, used: attachmentBytes(of: whole))
-        return outcome
     }
 
     /// Gives an attachment to the entries that `enter` sets, and to the run that it stores. False if there are none.
@@ -142,20 +87,11 @@ package struct Attachments {
         return nil
     }
 
-    private func submitOnlyScore(
-        of batch: SubmissionBatch, project: String, _ passage: Submitter.Passage, _ record: inout RecordBuilder
-    ) throws(Refusal) -> SubmissionOutcome {
-        try batch.bytes.withBytes { bytes throws(Refusal) in
-            try shard.submitter.outcome(
-                of: batch.submissions[0], from: batch, in: bytes, project: project, passage, into: &record)
-        }
-    }
-
     private func existingLeaderboards(_ whole: Leaderboard, _ parts: [LeaderboardPart]) -> [Leaderboard] {
         [whole] + parts.compactMap { shard.number(of: $0, in: whole) }.map(shard.residentLeaderboard)
     }
 
-    private func removeAbandonedParts(of leaderboard: Leaderboard, _ record: inout RecordBuilder) {
+    func removeAbandonedParts(of leaderboard: Leaderboard, _ record: inout RecordBuilder) {
         var latest: [(upload: [UInt8], time: Timestamp)] = []
         leaderboard.members.notes.forEachNote(withPrefix: AttachmentNote.stagedParts) { key, value in
             let upload = AttachmentNote.upload(ofPart: key)

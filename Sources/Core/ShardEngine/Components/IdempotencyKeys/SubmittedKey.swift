@@ -19,7 +19,7 @@ extension IdempotencyKeys {
     /// - Parameter earlier: gets the first outcome if this is a retry
     func requestKey(
         of submission: Submission, in bytes: UnsafeRawBufferPointer, isFromPlayer: Bool, to leaderboard: Leaderboard,
-        _ passage: Submitter.Passage, at now: Timestamp, earlier: inout SubmissionOutcome
+        isChecked: Bool, at now: Timestamp, earlier: inout SubmissionOutcome
     ) throws(Refusal) -> SubmittedKey {
         let (sent, user) = (bytes[submission.requestKey], bytes[submission.user])
         let scoped = isFromPlayer ? digester.scope(sent, of: user) : nil
@@ -28,7 +28,7 @@ extension IdempotencyKeys {
         let mayBeKnown =
             requests.mayHave(sent) || (isFromPlayer && requests.mayHave(own))
             || archive[leaderboard.key.project]?.mayHave(digester.digests(of: own)) == true
-        if mayBeKnown, passage.isChecked {
+        if mayBeKnown, isChecked {
             // Older logs have a player's keys among the project's, so a retry may be known in either form.
             if isFromPlayer {
                 key.use = try use(of: sent, by: user, key.fingerprint, in: leaderboard, at: now, &earlier)

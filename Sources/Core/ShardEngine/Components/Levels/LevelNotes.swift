@@ -109,4 +109,22 @@ extension Leaderboard {
         }
         return notes
     }
+
+    /// Throws if a score names an unknown dimension, or a value that is neither allowed nor a declared level.
+    func check(attributes: UnsafeRawBufferPointer, allowingUnlisted: Bool = false)
+        throws(Refusal)
+    {
+        var (isUnknown, isUnlisted) = (false, false)
+        let isWellFormed = forEachAttribute(in: attributes) { name, value in
+            if let dimension = form.dimension(named: name) {
+                if !form.allows(value, dimension: dimension), !isDeclared(value, dimension: dimension) {
+                    isUnlisted = true
+                }
+            } else {
+                isUnknown = true
+            }
+        }
+        if isUnknown || !isWellFormed { throw .unknownDimension }
+        if isUnlisted, !allowingUnlisted { throw .objection(.unlistedValue) }
+    }
 }

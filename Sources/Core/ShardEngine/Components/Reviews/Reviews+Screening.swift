@@ -8,9 +8,10 @@ extension Reviews {
     static let reviewCountMax = 8
 
     /// Enters a score, after opening its reviews and hiding its player if it breaks rules.
-    func enter(
+    @inline(__always)
+    func screen(
         _ operation: SubmissionOperation, checkedBy checker: RuleChecker, into leaderboard: Leaderboard, known: UInt32?,
-        outcome: inout SubmissionOutcome, _ record: inout RecordBuilder
+        _ record: inout RecordBuilder, entering enter: (_ member: UInt32?, inout RecordBuilder) throws(Refusal) -> Void
     ) throws(Refusal) {
         let member = known ?? leaderboard.members.table.find(operation.user)
         var findings = findings(of: checker, for: operation, by: member, in: leaderboard, at: record.time)
@@ -21,7 +22,7 @@ extension Reviews {
             do { isGain = try improvesAnEntry(operation, with: value, in: leaderboard) } catch { throw .score(error) }
             flag(Array(operation.user), findings, isGain: isGain, in: leaderboard, &record)
         }
-        try shard.enter(operation, into: leaderboard, known: member, outcome: &outcome, &record)
+        try enter(member, &record)
         if let pace = checker.pace, !operation.isDeferred,
             let member = member ?? leaderboard.members.table.find(operation.user)
         {

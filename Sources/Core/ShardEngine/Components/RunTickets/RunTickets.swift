@@ -117,7 +117,7 @@ package struct RunTickets {
     private func playableLevels(_ attributes: UnsafeRawBufferPointer, of whole: Leaderboard) throws(Refusal)
         -> [LeaderboardPart]
     {
-        try shard.check(attributes, whole, .usual)
+        try whole.check(attributes: attributes)
         let levels = whole.parts(of: attributes)
         for level in levels where whole.storedLevel(level.value, of: level.dimension)?.settings?.isRetired == true {
             throw .objection(.levelRetired)

@@ -136,7 +136,7 @@ extension VerifiedRuns {
         try openSeasons(awaiting: operation, in: whole, into: &record)
         if let growth { share?.charge(growth, in: whole) }
         if case let count = stored.reserved.attachmentBytes, count > 0, replaced == nil {
-            share?.charge(attachmentBytes: count, in: whole, used: shard.attachments.attachmentBytes(of: whole))
+            share?.charge(attachmentBytes: count, in: whole, used: shard.submitter.attachmentBytes(of: whole))
         }
         if let replaced {
             finish(replaced, as: .expired, reason: "A better run of this player is waiting.", in: whole, &record)

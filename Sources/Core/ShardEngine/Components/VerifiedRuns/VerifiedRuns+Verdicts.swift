@@ -109,7 +109,7 @@ extension VerifiedRuns {
         do { operation.score = try whole.form.score(of: submitted) } catch { throw .score(error) }
         whole.draft?.keepCountedValues(of: submitted, in: &operation.score, whole)
         do { try whole.check(operation) } catch { throw .score(error) }
-        try shard.check(operation.attributes, whole, .promised)
+        try whole.check(attributes: operation.attributes, allowingUnlisted: true)
         if whole.isHeld(operation.user) { throw .objection(.busy) }
         if whole.isStruck(operation) { throw .objection(.scoreStruck) }
         try whole.checkTerms(of: operation)

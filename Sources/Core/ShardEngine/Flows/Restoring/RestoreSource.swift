@@ -106,7 +106,7 @@ package struct RestoreSource {
         for promise in whole.promises {
             let isCommitted = decided.contains(promise.transaction)
             if isCommitted { users.formUnion(promise.batch.users) }
-            _ = try shard.atomicSubmissions.finish(
+            _ = try shard.jointSubmitter.finish(
                 promise.transaction, isCommitted: isCommitted, in: whole.key, into: &record)
         }
         return users

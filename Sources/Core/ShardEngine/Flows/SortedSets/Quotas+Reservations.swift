@@ -50,9 +50,6 @@ extension Quotas {
         return (max(0, room), limit)
     }
 
-    /// The room that is kept for the attachments of scores that have yet to be entered.
-    func reservedAttachmentBytes(in whole: Leaderboard) -> Int { whole.runTally.reserved.attachmentBytes }
-
     /// Runs writes without the plan's limits. Their growth uses up the key's reservation, if it has one.
     package func withoutLimits<Failure>(on key: LeaderboardKey, _ body: () throws(Failure) -> Void) throws(Failure) {
         let account = shard.account(of: key.project)

@@ -9,7 +9,10 @@ extension Shard {
         outcome: inout SubmissionOutcome, into record: inout RecordBuilder
     ) throws(Refusal) {
         if leaderboard.isPlainSet, let overlay = leaderboard.overlay {
-            return try adoptions.enter(operation, into: leaderboard, under: overlay, outcome: &outcome, &record)
+            return try adoptions.enter(operation, into: leaderboard, under: overlay, outcome: &outcome, &record) {
+                outcome, record throws(Refusal) in
+                try enter(operation, into: leaderboard, outcome: &outcome, &record)
+            }
         }
         let hasParts = leaderboard.form.hasParts
         if !leaderboard.isOrderedByTime, !leaderboard.isPlainSet {
@@ -30,8 +33,10 @@ extension Shard {
         let requestKey = operation.requestKey
         if defersReceipt { operation.requestKey = UnsafeRawBufferPointer(start: nil, count: 0) }
         if mayHaveNotes, !leaderboard.kind.isPart, let checker = leaderboard.members.ruleChecker {
-            try reviews.enter(
-                operation, checkedBy: checker, into: leaderboard, known: known, outcome: &outcome, &record)
+            try reviews.screen(operation, checkedBy: checker, into: leaderboard, known: known, &record) {
+                member, record throws(Refusal) in
+                try enter(operation, into: leaderboard, known: member, outcome: &outcome, &record)
+            }
         } else {
             try enter(operation, into: leaderboard, known: known, outcome: &outcome, &record)
         }
@@ -94,23 +99,5 @@ extension Shard {
         }
         if operation.goesByTime { leaderboard.writeValues(of: operation.user, to: &writer) }
         if !strikes.watches.isEmpty { strikes.addToWatches(operation, outcome, of: leaderboard) }
-    }
-
-    func check(_ attributes: UnsafeRawBufferPointer, _ leaderboard: Leaderboard, _ passage: Submitter.Passage)
-        throws(Refusal)
-    {
-        let form = leaderboard.form
-        var (isUnknown, isUnlisted) = (false, false)
-        let isWellFormed = forEachAttribute(in: attributes) { name, value in
-            if let dimension = form.dimension(named: name) {
-                if !form.allows(value, dimension: dimension), !leaderboard.isDeclared(value, dimension: dimension) {
-                    isUnlisted = true
-                }
-            } else {
-                isUnknown = true
-            }
-        }
-        if isUnknown || !isWellFormed { throw .unknownDimension }
-        if isUnlisted, passage.isChecked { throw .objection(.unlistedValue) }
     }
 }

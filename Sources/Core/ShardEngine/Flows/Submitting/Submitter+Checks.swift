@@ -9,7 +9,7 @@ extension Submitter {
         _ record: inout RecordBuilder
     ) throws(Refusal) {
         if operation.attributes.isEmpty { return }
-        try shard.check(operation.attributes, leaderboard, passage)
+        try leaderboard.check(attributes: operation.attributes, allowingUnlisted: !passage.isChecked)
         guard leaderboard.form.hasParts, passage.isChecked else { return }
         try shard.levels.admit(operation, to: leaderboard, at: record.time)
         shard.dimensionValues.makeRoom(for: operation.attributes, in: leaderboard, into: &record)
@@ -43,7 +43,7 @@ extension Submitter {
         _ text: UnsafeRawBufferPointer, of operation: inout SubmissionOperation, in whole: Leaderboard,
         from origin: Origin, _ passage: Passage, _ record: borrowing RecordBuilder
     ) throws(Refusal) -> Ticket? {
-        if shard.states.atomicSubmissions.demand != nil,
+        if shard.atomicSubmissions.demand != nil,
             !text.isEmpty || needsVerifier(ticket: text, in: whole, from: origin, passage)
         {
             throw .objection(.runNotAtomic)
@@ -152,9 +152,9 @@ extension Submitter {
         }
         do { try leaderboard.check(operation) } catch { throw .score(error) }
         if operation.attachmentByteCount > 0 {
-            try shard.attachments.requireRoom(forAttachmentOf: operation, in: leaderboard, within: share)
+            try requireRoom(forAttachmentOf: operation, in: leaderboard, within: share)
         }
-        try shard.atomicSubmissions.addToTrial(operation, within: share, in: leaderboard, at: time)
+        try shard.jointSubmitter.addToTrial(operation, within: share, in: leaderboard, at: time)
         return SubmissionOutcome(status: .unchanged)
     }
 }

@@ -51,8 +51,8 @@ package struct Submitter {
         var key: SubmittedKey?
         if !submission.requestKey.isEmpty {
             key = try shard.idempotencyKeys.requestKey(
-                of: submission, in: bytes, isFromPlayer: origin.offlineSecondsMax != nil, to: leaderboard, passage,
-                at: record.time, earlier: &outcome)
+                of: submission, in: bytes, isFromPlayer: origin.offlineSecondsMax != nil, to: leaderboard,
+                isChecked: passage.isChecked, at: record.time, earlier: &outcome)
             if key?.use == .retry { return }
         }
         let now = leaderboard.time(at: record.time)

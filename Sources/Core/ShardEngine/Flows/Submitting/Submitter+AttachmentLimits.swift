@@ -1,9 +1,8 @@
 import Leaderboards
-import RankTrees
 package import ShardModel
 
 // A leaderboard moves between shards in memory, with its parts, so their attachments have a common limit.
-extension Attachments {
+extension Submitter {
     /// The pieces to load for `submitWithAttachment`. Near the limit, they include all parts, for their exact sizes.
     package func missing(toAttach batch: SubmissionBatch, project: String) -> [MissingPiece] {
         let pieces = shard.missing(for: batch, at: [0], project: project)
@@ -50,34 +49,14 @@ extension Attachments {
 
     /// With those that waiting runs have reserved. An upper bound while a part is only on disk.
     func attachmentBytes(of whole: Leaderboard) -> Int {
-        var total = shard.quotas.reservedAttachmentBytes(in: whole)
+        var total = whole.runTally.reserved.attachmentBytes
         for number in [whole.number] + shard.partNumbers(of: whole) {
             switch shard.leaderboards[number] {
-            case .resident(let leaderboard): total += leaderboard.awake?.members.states.attachments?.byteCount ?? 0
+            case .resident(let leaderboard): total += leaderboard.awake?.members.attachedPieces?.byteCount ?? 0
             case .stored(let stored): total += stored.size.storedBytes
             case nil: break
             }
         }
         return total
-    }
-}
-
-extension Leaderboard {
-    /// The attachment's size if the score may set an entry, less the attachments that it frees.
-    fileprivate func attachmentGrowth(by operation: SubmissionOperation, windows: [WindowDefinition]) throws(Refusal)
-        -> Int
-    {
-        guard let member = members.table.find(operation.user) else { return operation.attachmentByteCount }
-        var timed = operation
-        timed.goesByTime = true
-        let boards: [Board]
-        do { boards = try boardsTakingMetadata(from: timed, of: member) } catch { throw .score(error) }
-        let opensSeason = windows.contains {
-            $0.snapshotsKept == nil && index(ofSeasonAt: operation.at, window: $0.name) == nil
-                && $0.season(at: operation.at) != nil
-        }
-        guard !boards.isEmpty || opensSeason || draft != nil else { return 0 }
-        let replaced = boards.compactMap { board in board.slot(of: member).flatMap(board.attachmentLink(at:)) }
-        return operation.attachmentByteCount - (members.states.attachments?.bytesFreed(byReleasing: replaced) ?? 0)
     }
 }

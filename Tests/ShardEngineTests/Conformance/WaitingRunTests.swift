@@ -18,8 +18,8 @@ struct WaitingRunTests {
         var bytes: [UInt8]?
         for _ in 0..<16 {
             do {
-                let run = try harness.loading { $0.runs.missing(toDecide: id, in: key) }.commit {
-                    try $0.runs.decide(id, Verdict(kind), attachment: bytes, in: key, into: &$1)
+                let run = try harness.loading { $0.verifying.missing(toDecide: id, in: key) }.commit {
+                    try $0.verifying.decide(id, Verdict(kind), attachment: bytes, in: key, into: &$1)
                 }
                 if let run { return run.state }
             } catch Refusal.objection(.busy) { continue }

@@ -137,9 +137,9 @@ struct RunResultTests {
     /// Decides about the first waiting run.
     private func decide(_ kind: Verdict.Kind) throws {
         let id = try #require(try boards()[0].numberedRuns(in: [.pending, .review], of: nil).first).id
-        for _ in 0..<3 { try harness.load(harness.shard.runs.missing(toDecide: id, in: key)) }
+        for _ in 0..<3 { try harness.load(harness.shard.verifying.missing(toDecide: id, in: key)) }
         _ = try harness.command { shard, record throws(Refusal) in
-            try shard.runs.decide(id, Verdict(kind), in: key, into: &record)
+            try shard.verifying.decide(id, Verdict(kind), in: key, into: &record)
         }.get()
         try work()
     }

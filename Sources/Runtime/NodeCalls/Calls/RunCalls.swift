@@ -110,13 +110,13 @@ package struct VerdictRequest: LeaderboardChange, FieldCoded {
     }
 
     package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] {
-        shard.runs.missing(toDecide: id, in: key)
+        shard.verifying.missing(toDecide: id, in: key)
     }
 
     package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> Answer {
         let before = try shard.runs.run(id, in: key, now: record.time)
         if ifPending, before.state != .pending { throw .objection(.runDecided) }
-        let after = try shard.runs.decide(id, verdict, attachment: attachment, in: key, into: &record)
+        let after = try shard.verifying.decide(id, verdict, attachment: attachment, in: key, into: &record)
         return Answer(run: after, isChange: after?.state != before.state || after?.reason != before.reason)
     }
 

@@ -315,6 +315,27 @@ extension Leaderboard {
         guard nextRunCheck != nil, let check = members.states.runCheck else { return false }
         return min(check.search.due, check.release.due) != .never
     }
+
+    /// Whether an entry is always one score: the player's best.
+    var keepsBestRun: Bool { rules.columns.allSatisfy { $0.operator == .best } }
+
+    /// The last rank that needs a verdict in a ranking. Nil if all do, since rank doesn't bound a score's effect.
+    ///
+    /// - Parameter window: nil for all-time
+    func verifiedDepth(window: String?, level: LeaderboardPart?) -> Int? {
+        let contest = form.definition.contest
+        guard var depth = contest.runs?.verification?.topCount, keepsBestRun, contest.groups.isEmpty,
+            contest.standings == nil, contest.tournament == nil
+        else { return nil }
+        for reward in contest.rewards {
+            guard let rank = reward.rank, reward.minimumScore == nil else { return nil }
+            guard window == nil ? showsAllTime(reward.window) : window == reward.window,
+                reward.dimension == level?.dimension, reward.value == nil || reward.value == level?.value
+            else { continue }
+            depth = max(depth, rank)
+        }
+        return depth
+    }
 }
 
 extension Members {

@@ -1,4 +1,3 @@
-import Leaderboards
 import ShardModel
 
 extension VerifiedRuns {
@@ -30,28 +29,6 @@ extension VerifiedRuns {
             .levelClear:
             break
         }
-    }
-
-    /// Opens the seasons of a score that waits, since only an open season can wait for it.
-    func openSeasons(awaiting operation: SubmissionOperation, in whole: Leaderboard, into record: inout RecordBuilder)
-        throws(Refusal)
-    {
-        if !whole.isOrderedByTime { shard.orderByTime(whole, into: &record) }
-        let now = whole.time(at: record.time)
-        for window in whole.definition.windows where window.snapshotsKept == nil {
-            guard operation.lateSeason(of: window.name) == nil,
-                let season = try shard.seasonToOpen(of: window, at: operation.at, in: whole, now: now)
-            else { continue }
-            try shard.requireRoom(toOpen: season, of: window, in: whole, now: now)
-            shard.open(season, of: window, in: whole, into: &record)
-            shard.drafts.openInDraft(season, of: window.name, in: whole, into: &record)
-        }
-    }
-
-    /// Whether one of a run's levels was cleared while it waited.
-    func wasCleared(_ run: Run, in whole: Leaderboard) -> Bool {
-        let levels = run.attributes.filter { whole.form.definition.runDimensions.contains($0.name) }
-        return whole.storedRun(run.id)?.queuedAt.flatMap { whole.clearTime(ofRunOn: levels, receivedAt: $0) } != nil
     }
 
     /// Takes out the backup's unverified entries that were rejected later.

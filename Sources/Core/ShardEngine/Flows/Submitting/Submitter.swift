@@ -145,10 +145,10 @@ package struct Submitter {
                 guard let run else {
                     return try shard.admit(&attempt, to: leaderboard, outcome: &outcome, into: &record)
                 }
-                try shard.runs.receive(&attempt, run, in: leaderboard, outcome: &outcome, into: &record)
+                try shard.verifying.receive(&attempt, run, in: leaderboard, outcome: &outcome, into: &record)
             }
         } else if let run {
-            try shard.runs.receive(&operation, run, in: leaderboard, outcome: &outcome, into: &record)
+            try shard.verifying.receive(&operation, run, in: leaderboard, outcome: &outcome, into: &record)
         } else {
             try shard.admit(&operation, to: leaderboard, known: known, outcome: &outcome, into: &record)
         }

@@ -8,7 +8,7 @@ struct RunArrival {
     let forecast: RunForecast?
 }
 
-extension VerifiedRuns {
+extension Verifying {
     /// Limits on one player's waiting runs: in all, and among those of which only the best will count.
     private static let playerLimits = (total: 50, rivals: 8)
     /// The same for a hidden player, and for everybody while the queue is half full.
@@ -65,10 +65,10 @@ extension VerifiedRuns {
         _ operation: inout SubmissionOperation, unverified stored: StoredRun?, in whole: Leaderboard,
         outcome: inout SubmissionOutcome, _ record: inout RecordBuilder
     ) throws(Refusal) {
-        let before = entries(before: operation, in: whole, isUnverified: stored != nil)
+        let before = shard.runs.entries(before: operation, in: whole, isUnverified: stored != nil)
         try shard.admit(&operation, to: whole, outcome: &outcome, into: &record)
-        if let stored { save(stored, in: whole, &record) }
-        noteEntry(operation, as: stored?.run.id, replacing: before, in: whole, into: &record)
+        if let stored { shard.runs.save(stored, in: whole, &record) }
+        shard.runs.noteEntry(operation, as: stored?.run.id, replacing: before, in: whole, into: &record)
     }
 
     private func newRun(
@@ -139,11 +139,28 @@ extension VerifiedRuns {
             share?.charge(attachmentBytes: count, in: whole, used: shard.submitter.attachmentBytes(of: whole))
         }
         if let replaced {
-            finish(replaced, as: .expired, reason: "A better run of this player is waiting.", in: whole, &record)
+            shard.runs.finish(
+                replaced, as: .expired, reason: "A better run of this player is waiting.", in: whole, &record)
         } else {
             share?.charge(placeIn: queue)
         }
-        enqueue(stored, in: whole, &record)
+        shard.runs.enqueue(stored, in: whole, &record)
+    }
+
+    /// Opens the seasons of a score that waits, since only an open season can wait for it.
+    func openSeasons(awaiting operation: SubmissionOperation, in whole: Leaderboard, into record: inout RecordBuilder)
+        throws(Refusal)
+    {
+        if !whole.isOrderedByTime { shard.orderByTime(whole, into: &record) }
+        let now = whole.time(at: record.time)
+        for window in whole.definition.windows where window.snapshotsKept == nil {
+            guard operation.lateSeason(of: window.name) == nil,
+                let season = try shard.seasonToOpen(of: window, at: operation.at, in: whole, now: now)
+            else { continue }
+            try shard.requireRoom(toOpen: season, of: window, in: whole, now: now)
+            shard.open(season, of: window, in: whole, into: &record)
+            shard.drafts.openInDraft(season, of: window.name, in: whole, into: &record)
+        }
     }
 }
 

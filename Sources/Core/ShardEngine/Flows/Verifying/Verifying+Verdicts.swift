@@ -1,14 +1,14 @@
 package import Leaderboards
 package import ShardModel
 
-extension VerifiedRuns {
+extension Verifying {
     package func missing(toDecide id: RunID, in key: LeaderboardKey) -> [MissingPiece] {
         if let piece = shard.missingWhole(key) { return [piece] }
         guard let whole = shard.inMemory(key), let stored = whole.storedRun(id), !stored.run.state.isFinal else {
             return []
         }
         let pieces = shard.missing(for: stored.batch(in: whole), at: [0], project: key.project)
-        return pieces.isEmpty && stored.run.isRanked ? missing(toReject: stored.run, in: whole) : pieces
+        return pieces.isEmpty && stored.run.isRanked ? shard.runs.missing(toReject: stored.run, in: whole) : pieces
     }
 
     /// Returns nil if accepting needs an attachment that is on disk: call it again with the bytes. A large one takes
@@ -33,12 +33,12 @@ extension VerifiedRuns {
         switch verdict.kind {
         case .review:
             (stored.run.state, stored.run.reason) = (.review, verdict.reason ?? run.reason)
-            save(stored, in: whole, &record)
+            shard.runs.save(stored, in: whole, &record)
             return whole.shownRun(id)
-        case .reject: if run.isRanked { try withdraw(run, from: whole, into: &record) }
-        case .accept where run.isRanked: confirm(run, in: whole, into: &record)
+        case .reject: if run.isRanked { try shard.runs.withdraw(run, from: whole, into: &record) }
+        case .accept where run.isRanked: shard.runs.confirm(run, in: whole, into: &record)
         case .accept where wasCleared(run, in: whole):
-            finish(stored, as: .expired, reason: "Its level was cleared.", in: whole, &record)
+            shard.runs.finish(stored, as: .expired, reason: "Its level was cleared.", in: whole, &record)
             return whole.shownRun(id)
         case .accept:
             var bytes: [UInt8] = []
@@ -53,11 +53,11 @@ extension VerifiedRuns {
             do { try accept(whole.droppingOutdatedValues(of: stored), attachment: bytes, in: whole, &record) } catch {
                 if error == .objection(.busy) { throw error }
                 // A refusal would have the verifier try again, while the run holds its season.
-                finish(stored, as: .rejected, reason: error.reasonForPlayer, in: whole, &record)
+                shard.runs.finish(stored, as: .rejected, reason: error.reasonForPlayer, in: whole, &record)
                 return whole.shownRun(id)
             }
         }
-        finish(stored, as: state, reason: reason, in: whole, &record)
+        shard.runs.finish(stored, as: state, reason: reason, in: whole, &record)
         return whole.shownRun(id)
     }
 
@@ -117,6 +117,12 @@ extension VerifiedRuns {
         try shard.levels.admit(operation, to: whole, at: record.time)
         shard.dimensionValues.makeRoom(for: operation.attributes, in: whole, into: &record)
         try shard.requireParts(for: operation, of: whole)
+    }
+
+    /// Whether one of a run's levels was cleared while it waited.
+    func wasCleared(_ run: Run, in whole: Leaderboard) -> Bool {
+        let levels = run.attributes.filter { whole.form.definition.runDimensions.contains($0.name) }
+        return whole.storedRun(run.id)?.queuedAt.flatMap { whole.clearTime(ofRunOn: levels, receivedAt: $0) } != nil
     }
 }
 

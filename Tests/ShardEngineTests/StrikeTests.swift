@@ -63,7 +63,7 @@ struct StrikeTests {
         #expect(try StrikeCommand.decode(command.encoded) == command)
         func strike() -> Result<StrikeResult, Refusal> {
             harness.command { shard, record throws(Refusal) in
-                try shard.strikes.strike(command, on: Self.key, into: &record)
+                try shard.striking.strike(command, on: Self.key, into: &record)
             }
         }
         #expect(try strike().get().changes.map(\.after?.score) == [Score([.integer(50)])])
@@ -83,7 +83,7 @@ struct StrikeTests {
         let mark = try #require(try watch(harness).get())
         let command = StrikeCommand(striking: true, cheat, of: Self.eve, scores: [cheat], before: mark)
         let result = try harness.command { shard, record throws(Refusal) in
-            try shard.strikes.strike(command, on: Self.key, into: &record)
+            try shard.striking.strike(command, on: Self.key, into: &record)
         }.get()
         #expect(result.changes.compactMap(\.season?.window) == (hadSnapshots ? ["day"] : []))
     }

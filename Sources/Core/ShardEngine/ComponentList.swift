@@ -2,8 +2,8 @@ import ShardModel
 
 /// The one place that knows all components. The kernel sees only what `ComponentList` and its hooks declare.
 enum Components: ComponentList {
-    /// A restore repeats strikes before it checks results, and an erasure keeps a player's places in results before it
-    /// removes their reviews. A transaction refuses a level clear before that drops a draft.
+    /// An erasure keeps a player's places in results before it removes their reviews. A transaction refuses a level clear
+    /// before that drops a draft.
     static let all: [any ShardComponent.Type] = [
         RedisValues.self, CrossShardTransactions.self, IdempotencyKeys.self, Uploads.self, Adoptions.self, Bans.self,
         Levels.self, Tournaments.self, Strikes.self, OverallStandings.self, Results.self, Groups.self, Reviews.self,

@@ -53,7 +53,7 @@ struct StrikeSample: StateSample {
             try project.shard(of: project.board).strikes.noteSealedRecord(7)
             let command = StrikeCommand(
                 striking: true, scores[1], of: user, scores: scores, before: try #require(try watch()))
-            try project.change(project.board) { try $0.strikes.strike(command, on: project.board, into: &$1) }
+            try project.change(project.board) { try $0.striking.strike(command, on: project.board, into: &$1) }
         }
     }
 

@@ -74,11 +74,11 @@ package struct AttachmentInheritanceRequest: LeaderboardChange, Hashable, FieldC
     private var read: EntryAttachment
 
     package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] {
-        shard.attachments.missing(toInheritAfter: strike, on: key)
+        shard.striking.missing(toInheritAfter: strike, on: key)
     }
 
     package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> EntryAttachment {
-        try shard.attachments.inherit(read, after: strike, on: key, into: &record)
+        try shard.striking.inherit(read, after: strike, on: key, into: &record)
     }
 
     /// Takes all steps. It can be repeated.

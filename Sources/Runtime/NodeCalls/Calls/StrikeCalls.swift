@@ -61,11 +61,11 @@ package struct StrikeRequest: LeaderboardChange, Hashable, FieldCoded {
     package init(_ key: LeaderboardKey, _ command: StrikeCommand) { (self.key, self.command) = (key, command) }
 
     package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] {
-        shard.strikes.missing(for: command, on: key)
+        shard.striking.missing(for: command, on: key)
     }
 
     package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> StrikeResult {
-        try shard.strikes.strike(command, on: key, into: &record)
+        try shard.striking.strike(command, on: key, into: &record)
     }
 
     package static let layout = Layout(Self.init, .value(\.key), .value(\.command))

@@ -37,6 +37,8 @@ extension Reconciliation {
                 ?? players(among: copy.commitments.banned) + absent.filter { hashes.contains(IDHash(of: $0)) }
             for user in names { ban(user, &record) }
         }
+        // Before the results are checked, which a strike can change.
+        for copy in ownCopies { repeatStrikes(of: copy, &record) }
         for change in exchange(&afterErasures, with: []) { change(&record) }
         return warnings
     }

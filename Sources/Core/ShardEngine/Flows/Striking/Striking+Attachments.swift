@@ -3,7 +3,7 @@ package import ShardModel
 
 // A leaderboard and each of its parts store their own attachments. So an entry that a strike has rewritten needs a copy
 // if only another of them has its attachment, and the node must first read that from disk.
-extension Attachments {
+extension Striking {
     package func missing(toInheritAfter strike: StrikeResult, on key: LeaderboardKey) -> [MissingPiece] {
         let pieces = shard.missing(for: key)
         guard pieces.isEmpty, let whole = shard.inMemory(key) else { return pieces }
@@ -21,7 +21,7 @@ extension Attachments {
     ) throws(Refusal) -> EntryAttachment {
         let (whole, user) = (try shard.defined(key, at: record.time), strike.subject.user)
         let holders = ([whole] + shard.partNumbers(of: whole).map(shard.residentLeaderboard))
-            .filter { $0.awake?.members.states.attachments != nil && $0.members.find(user) != nil }
+            .filter { $0.awake?.members.attachedPieces != nil && $0.members.find(user) != nil }
         var heirs: [(number: UInt32, ranking: SeasonName, link: AttachmentLink, holder: Leaderboard)] = []
         for (leaderboard, season) in rewritten(by: strike, in: whole) {
             guard let board = leaderboard.board(named: season), let member = leaderboard.members.find(user),
@@ -43,12 +43,16 @@ extension Attachments {
         // Named by their content, staged parts are right for any attempt.
         let upload = first.link.digest.low
         let prefix = AttachmentNote.upload(upload, of: user)
-        guard let rest = lastPart(of: bytes[...], stagedAt: prefix, in: whole, &record) else { return source }
+        guard let rest = shard.attachments.lastPart(of: bytes[...], stagedAt: prefix, in: whole, &record) else {
+            return source
+        }
         let rankings = heirs.filter { $0.number == first.number && $0.link.digest == first.link.digest }.map(\.ranking)
         let operation = AttachOperation(
             leaderboard: whole.number, user: user, upload: upload, rest: rest,
             targets: [AttachOperation.Target(leaderboard: first.number, rankings: rankings)])
-        guard apply(shard.log(operation, into: &record)) else { preconditionFailure("the entries were just found") }
+        guard shard.attachments.apply(shard.log(operation, into: &record)) else {
+            preconditionFailure("the entries were just found")
+        }
         shard.removeNotes(prefix, of: whole, &record)
         return source
     }

@@ -65,10 +65,6 @@ struct AffectedRanking {
     }
 }
 
-extension SeasonNote {
-    fileprivate var realTime: NoteKey<Milestone> { NoteKey(in: prefix, "S") }
-}
-
 extension RecordedScore {
     /// Whether its event names a season of the window, which it never does for snapshots.
     func isPlaced(in window: String) -> Bool { seasons.contains { $0.name.window == window } }
@@ -93,11 +89,13 @@ extension Scoring {
     }
 }
 
-extension Strikes {
+extension Striking {
     /// Each leaderboard's all-time ranking comes before its seasons. Precondition: the score's parts are in memory.
     func rankings(affectedBy score: RecordedScore, of whole: Leaderboard) -> [AffectedRanking] {
         var owners: [(Leaderboard, FeedEvent.Dimension?)] = [(whole, nil)]
-        for (number, part) in parts(of: score, in: whole) { owners.append((shard.residentLeaderboard(number), part)) }
+        for (number, part) in shard.strikes.parts(of: score, in: whole) {
+            owners.append((shard.residentLeaderboard(number), part))
+        }
         let (rebuiltAt, hasTestClock) = (whole.replays.rebuiltAt, whole.form.definition.clockOffsetMilliseconds != 0)
         func isSnapshot(_ slot: Leaderboard.SeasonSlot) -> Bool {
             if whole.showsAllTime(slot.window) { return true }
@@ -121,38 +119,6 @@ extension Strikes {
                 .filter { $0.mayCount(score, windows: whole.form.windowNames, rebuiltAt: rebuiltAt) }
             return ([AffectedRanking(leaderboard: leaderboard, whole: whole, part: part, slot: nil)] + seasons)
                 .filter { !$0.hasLost(score) && !$0.wasCleared(of: score) }
-        }
-    }
-
-    /// Events have the real time, and nothing else says what a test clock showed then.
-    func noteRealTime(ofSnapshot slot: Leaderboard.SeasonSlot, in whole: Leaderboard, into record: inout RecordBuilder)
-    {
-        guard whole.form.definition.clockOffsetMilliseconds != 0, whole.showsAllTime(slot.window), !whole.kind.isPart
-        else { return }
-        shard.note(slot.note.realTime, Milestone(reviewCount: whole.reviewCount, at: record.time), in: whole, &record)
-    }
-
-    /// Lets later strikes find the snapshots of the windows that a new definition removes.
-    func noteRemovedSnapshots(
-        of leaderboard: Leaderboard, before new: LeaderboardDefinition, into record: inout RecordBuilder
-    ) {
-        for name in leaderboard.form.windowNames
-        where leaderboard.showsAllTime(name) && !new.windows.contains(where: { $0.name == name }) {
-            let taken = leaderboard.seasons.filter { $0.window == name && $0.isClosed }
-            guard let last = taken.map(\.closesAt).max() else { continue }
-            shard.note(
-                Note.lastSnapshot(of: name), Milestone(reviewCount: leaderboard.reviewCount, at: last), in: leaderboard,
-                &record)
-        }
-    }
-
-    /// All parts, if the score's event is too old to name its own.
-    func parts(of score: RecordedScore, in whole: Leaderboard) -> [(number: UInt32, value: FeedEvent.Dimension)] {
-        let values =
-            score.runDimensions ?? whole.allParts.map { FeedEvent.Dimension(name: $0.dimension, value: $0.value) }
-        return values.compactMap { value in
-            shard.number(of: LeaderboardPart(whole: whole.key, dimension: value.name, value: value.value), in: whole)
-                .map { ($0, value) }
         }
     }
 }

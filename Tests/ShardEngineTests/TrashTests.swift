@@ -19,9 +19,10 @@ struct TrashTests {
     }
 
     private func undelete(_ harness: ShardHarness) throws -> Refusal? {
-        try harness.load(harness.shard.trash.missing(inTrash: Examples.key, deletedAt: nil, at: harness.now))
+        try harness.load(harness.shard.deleting.missing(inTrash: Examples.key, deletedAt: nil, at: harness.now))
         defer { harness.commit() }
-        return harness.command { shard, record throws(Refusal) in try shard.trash.undelete(Examples.key, into: &record)
+        return harness.command { shard, record throws(Refusal) in
+            try shard.deleting.undelete(Examples.key, into: &record)
         }
         .refusal
     }
@@ -95,11 +96,11 @@ struct TrashTests {
         harness.checkpoint()
         try harness.restart()
         let walk = TrashWalk(includingUndeleted: true)
-        while case let missing = harness.shard.trash.missing(for: walk, in: "p"), !missing.isEmpty {
+        while case let missing = harness.shard.deleting.missing(for: walk, in: "p"), !missing.isEmpty {
             try harness.load(missing)
         }
         _ = harness.command { shard, record throws(Refusal) in
-            try shard.trash.eraseFromTrash(Array("ann".utf8), walk, in: "p", into: &record)
+            try shard.deleting.eraseFromTrash(Array("ann".utf8), walk, in: "p", into: &record)
         }
         #expect(try harness.top().isEmpty)
     }

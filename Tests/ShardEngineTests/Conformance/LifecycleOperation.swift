@@ -49,8 +49,8 @@ extension TestProject {
             try delete(board)
             let copies = cluster[board].shard.trash.deletedLeaderboards(of: name, at: now).filter { $0.key == board }
             guard let first = copies.map(\.deletedAt).min() else { return }
-            try cluster[board].loading { $0.trash.missing(inTrash: board, deletedAt: first, at: now) }
-                .commit { try $0.trash.undelete(board, deletedAt: first, into: &$1) }
+            try cluster[board].loading { $0.deleting.missing(inTrash: board, deletedAt: first, at: now) }
+                .commit { try $0.deleting.undelete(board, deletedAt: first, into: &$1) }
         case .recreation:
             try delete(board)
             try create()
@@ -73,7 +73,9 @@ extension TestProject {
     func delete(_ key: LeaderboardKey) throws {
         guard cluster[key].shard.contains(key) else { return }
         try abortTransactions(in: key)
-        try cluster[key].loading { $0.trash.missing(toDelete: key, at: now) }.commit { try $0.delete(key, into: &$1) }
+        try cluster[key].loading { $0.deleting.missing(toDelete: key, at: now) }.commit {
+            try $0.delete(key, into: &$1)
+        }
     }
 
     func clear(_ command: ClearCommand) throws {
@@ -197,8 +199,8 @@ extension TestProject {
         try change(directory) { $0.eraseProfile(of: user, in: name, keepsResets: isByPlayer, into: &$1) }
         for harness in cluster.all {
             var walk = TrashWalk(includingUndeleted: true, kind: kind)
-            while let key = try harness.loading({ $0.trash.missing(for: walk, in: name) })
-                .commit({ try $0.trash.eraseFromTrash(user, walk, in: name, into: &$1) })
+            while let key = try harness.loading({ $0.deleting.missing(for: walk, in: name) })
+                .commit({ try $0.deleting.eraseFromTrash(user, walk, in: name, into: &$1) })
             {
                 walk.last = key.id
             }

@@ -10,7 +10,7 @@ package struct DeletionRequest: LeaderboardChange, Hashable, FieldCoded {
     package var key: LeaderboardKey
 
     package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] {
-        shard.trash.missing(toDelete: key, at: now)
+        shard.deleting.missing(toDelete: key, at: now)
     }
 
     package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> PeerNothing {
@@ -30,7 +30,7 @@ package struct VersionDeletionRequest: LeaderboardChange, Hashable, FieldCoded {
     package var version: UInt32
 
     package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] {
-        shard.trash.missing(toDelete: key, at: now)
+        shard.deleting.missing(toDelete: key, at: now)
     }
 
     package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> PeerNothing {

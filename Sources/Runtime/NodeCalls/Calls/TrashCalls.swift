@@ -25,7 +25,7 @@ package protocol TrashChange: LeaderboardChange, Hashable, FieldCoded {
 
 extension TrashChange {
     package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] {
-        shard.trash.missing(inTrash: key, deletedAt: deletedAt, at: now)
+        shard.deleting.missing(inTrash: key, deletedAt: deletedAt, at: now)
     }
 }
 
@@ -39,7 +39,7 @@ package struct UndeletionRequest: TrashChange {
     package init(_ key: LeaderboardKey, deletedAt: Timestamp?) { (self.key, self.deletedAt) = (key, deletedAt) }
 
     package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> LeaderboardDescription {
-        try shard.trash.undelete(key, deletedAt: deletedAt, into: &record)
+        try shard.deleting.undelete(key, deletedAt: deletedAt, into: &record)
     }
 
     package static let layout = Layout(Self.init, .value(\.key), .optionalTime(\.deletedAt))
@@ -73,11 +73,11 @@ package struct TrashErasureRequest: LeaderboardChange, Hashable, FieldCoded {
     package var walk: TrashWalk
 
     package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] {
-        shard.trash.missing(for: walk, in: key.project)
+        shard.deleting.missing(for: walk, in: key.project)
     }
 
     package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> [LeaderboardKey] {
-        try shard.trash.eraseFromTrash(user, walk, in: key.project, into: &record).map { [$0] } ?? []
+        try shard.deleting.eraseFromTrash(user, walk, in: key.project, into: &record).map { [$0] } ?? []
     }
 
     package static let layout = Layout(

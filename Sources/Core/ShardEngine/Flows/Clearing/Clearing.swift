@@ -26,11 +26,11 @@ package struct Clearing {
 
     /// The pieces to load for `perform`.
     package func missing(for command: ClearCommand, of key: LeaderboardKey, at now: Timestamp) -> [MissingPiece] {
-        let own = shard.trash.missing(toDelete: key, at: now)
+        let own = shard.deleting.missing(toDelete: key, at: now)
         guard own.isEmpty, let undo = command.undo, let whole = shard.inMemory(key), !whole.isPlainSet,
             let wanted = copy(for: undo, of: whole, at: now)
         else { return own }
-        return shard.trash.missing(inTrash: key, deletedAt: wanted.deletedAt, at: now)
+        return shard.deleting.missing(inTrash: key, deletedAt: wanted.deletedAt, at: now)
             + shard.trash.missing(of: shard.trash.displaced(by: whole, inPlaceOf: wanted))
     }
 
@@ -89,7 +89,7 @@ package struct Clearing {
         let (key, definition) = (whole.key, whole.definition)
         let carried = CarriedState(from: whole, to: nil, at: record.time)
         let count = spare + carried.byteCount(in: &record) + definition.encoded.count
-        try record.reserve(count + shard.trash.byteCount(toDelete: whole, &record))
+        try record.reserve(count + shard.deleting.byteCount(toDelete: whole, &record))
         try shard.delete(key, into: &record)
         let next = shard.define(key, definition, seed: seed, into: &record)
         carried.apply(to: next, in: shard, &record)
@@ -111,14 +111,14 @@ package struct Clearing {
         var count = spare + carried.byteCount(in: &record) + next.absences.encoded.count
         let movedCount = shard.numbers.trash.numbers(of: wanted).count + shard.partNumbers(of: whole).count
         count += movedCount * record.measure(TrashOperation(leaderboard: 0, prefix: ""))
-        try record.reserve(count + shard.trash.byteCount(toDelete: whole, sparing: wanted, &record))
-        try shard.trash.admitReturn(of: next, wanted, replacing: whole, &record)
-        let isKept = try isChanged ? shard.trash.moveToTrash(whole.key, sparing: wanted, into: &record) : false
+        try record.reserve(count + shard.deleting.byteCount(toDelete: whole, sparing: wanted, &record))
+        try shard.deleting.admitReturn(of: next, wanted, replacing: whole, &record)
+        let isKept = try isChanged ? shard.deleting.moveToTrash(whole.key, sparing: wanted, into: &record) : false
         shard.broadcast(.deletion(whole), into: &record)
         if !isKept {
             for number in shard.partNumbers(of: whole) + [whole.number] { shard.discard(number, into: &record) }
         }
-        shard.trash.bringBack(next, wanted, &record)
+        shard.deleting.bringBack(next, wanted, &record)
         carried.apply(to: next, in: shard, &record)
         return next
     }

@@ -91,7 +91,7 @@ extension Shard {
         if case .resident(let leaderboard)? = leaderboards[number], leaderboard.promises.contains(where: \.isDecided) {
             throw .objection(.busy)
         }
-        let isTrashed = try trash.moveToTrash(key, into: &record)
+        let isTrashed = try deleting.moveToTrash(key, into: &record)
         if case .resident(let whole)? = leaderboards[number], whole.kind.mayOwnParts {
             broadcast(.deletion(whole), into: &record)
         }

@@ -141,7 +141,9 @@ extension Shard {
             }
         case .trash:
             let operation = try prepare(TrashOperation(from: &reader), load)
-            guard trash.apply(operation) else { throw ReplayError.outOfOrder("trashing of \(operation.leaderboard)") }
+            guard deleting.apply(operation) else {
+                throw ReplayError.outOfOrder("trashing of \(operation.leaderboard)")
+            }
         case .derive: try replay(try DeriveOperation(from: &reader), load)
         case .strike: apply(try prepare(StrikeOperation(from: &reader), load))
         case .postponeExpiry: apply(try prepare(PostponeExpiryOperation(from: &reader), load))

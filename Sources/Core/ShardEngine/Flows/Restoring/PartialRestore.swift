@@ -22,7 +22,7 @@ package struct PartialRestore {
         case .stage: return shard.missingStore(of: key.project)
         case .commit(let commit):
             if case let pieces = missing(toSurvey: commit.batch), !pieces.isEmpty { return pieces }
-            if commit.batch.isDefined { return shard.trash.missing(toDelete: commit.batch.keys[0], at: now) }
+            if commit.batch.isDefined { return shard.deleting.missing(toDelete: commit.batch.keys[0], at: now) }
             return commit.batch.keys.compactMap { shard.missingWhole($0) }
         }
     }

@@ -15,7 +15,7 @@ package struct TrashWalk: Hashable, Sendable {
     }
 }
 
-extension Trash {
+extension Deleting {
     /// For one project in one shard.
     private static let undeletionCountMax = 1024
     private static let undeletionMemory = Duration.seconds(24 * 60 * 60)
@@ -24,7 +24,7 @@ extension Trash {
     package func missing(for walk: TrashWalk, in project: String) -> [MissingPiece] {
         guard let key = next(in: walk, of: project) else { return [] }
         let live = undeleted(in: walk, of: project).contains(key) ? shard.missing(for: key) : []
-        return live + missing(of: shard.numbers.trash.copies(of: key))
+        return live + shard.trash.missing(of: shard.numbers.trash.copies(of: key))
     }
 
     /// Erases a player from the leaderboards with the next id, and returns their key. Nil if there is none.

@@ -87,7 +87,7 @@ struct JobIsolationTests {
         try await history.start(Replay(key, id: "r", by: best, progress))
         try await replayer.advance()
 
-        let mark = try #require(try stage.shard.drafts.draftStatus("r", of: key, now: now)?.wanted).mark
+        let mark = try #require(try stage.shard.reranking.draftStatus("r", of: key, now: now)?.wanted).mark
         var part = FeedPart(
             shard: ShardID(1), after: nil, place: ShardPoint(position: .start, number: 1, hash: .zero, epoch: 1))
         let id = EventID(shard: stage.shard.id, record: 99, operation: 0, type: .leaderboardChanged, board: 0, chain: 0)

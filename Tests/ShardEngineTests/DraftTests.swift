@@ -111,7 +111,7 @@ struct DraftTests {
         try stage.start(DraftPlan(rules: DraftStage.rules(.sum)))
         for (days, isKept) in [(7, true), (1, false)] {
             try stage.submit([], after: days * 86_400)
-            let status = try stage.harness.shard.drafts.draftStatus("r", of: stage.key, now: stage.harness.now)
+            let status = try stage.harness.shard.reranking.draftStatus("r", of: stage.key, now: stage.harness.now)
             #expect((status != nil) == isKept)
         }
     }
@@ -150,32 +150,33 @@ private final class DraftStage {
     }
 
     func start(_ plan: DraftPlan) throws {
-        try change { shard, record throws(Refusal) in try shard.drafts.startDraft("r", of: key, plan, into: &record) }
+        try change { shard, record throws(Refusal) in try shard.reranking.startDraft("r", of: key, plan, into: &record)
+        }
     }
 
     /// False if the draft is ready.
     func step() throws -> Bool {
-        let status = try #require(try harness.shard.drafts.draftStatus("r", of: key, now: harness.now))
+        let status = try #require(try harness.shard.reranking.draftStatus("r", of: key, now: harness.now))
         if status.isReady { return false }
         try change { shard, record throws(Refusal) in
-            guard let wanted = status.wanted else { return try shard.drafts.advanceDraft(of: key, into: &record) }
+            guard let wanted = status.wanted else { return try shard.reranking.advanceDraft(of: key, into: &record) }
             let events = Array(history.prefix(marks[wanted.mark] ?? 0))
             // As after a crash of the job, some come twice.
-            try shard.drafts.fillDraft(
+            try shard.reranking.fillDraft(
                 of: key, wanted, with: Array(events.prefix(50)), isComplete: false, into: &record)
-            try shard.drafts.fillDraft(of: key, wanted, with: events, isComplete: true, into: &record)
+            try shard.reranking.fillDraft(of: key, wanted, with: events, isComplete: true, into: &record)
         }
         return true
     }
 
     func fillAndCompare() throws -> DraftComparison {
         while try step() {}
-        return try #require(try harness.shard.drafts.compareDraft(of: key, nil, from: 0, now: harness.now))
+        return try #require(try harness.shard.reranking.compareDraft(of: key, nil, from: 0, now: harness.now))
     }
 
     func setAdopted(_ isAdopted: Bool) throws {
         try change { shard, record throws(Refusal) in
-            try shard.drafts.setDraftAdopted(isAdopted, of: key, into: &record)
+            try shard.reranking.setDraftAdopted(isAdopted, of: key, into: &record)
         }
     }
 
@@ -189,7 +190,7 @@ private final class DraftStage {
     }
 
     private func change(_ body: (Shard, inout RecordBuilder) throws(Refusal) -> Void) throws {
-        try harness.load(harness.shard.drafts.missingForDraft(of: key))
+        try harness.load(harness.shard.reranking.missingForDraft(of: key))
         try harness.command(body).get()
         let version = try harness.shard.describe(key, now: harness.now).definition.version
         if marks[version] == nil { marks[version] = history.count }

@@ -191,7 +191,8 @@ extension Components: ShardHooks {
         _ slot: Leaderboard.SeasonSlot, dropping dropped: [SeasonName], of leaderboard: Leaderboard, in shard: Shard,
         into record: inout RecordBuilder
     ) {
-        shard.drafts.closeInDraft(slot, dropping: dropped, of: leaderboard, into: &record)
+        shard.drafts.closeInDraft(
+            slot, dropping: dropped, of: leaderboard, isFinal: leaderboard.isFinalResult, into: &record)
     }
 
     static func missing(toWrite whole: Leaderboard, in shard: Shard) -> [MissingPiece] {

@@ -250,7 +250,7 @@ struct DraftSample: StateSample {
     func fill(_ project: TestProject) throws {
         var plan = DraftPlan(rules: TestProject.definition)
         plan.users = TestProject.players
-        try project.change(project.board) { try $0.drafts.startDraft("sample", of: project.board, plan, into: &$1) }
+        try project.change(project.board) { try $0.reranking.startDraft("sample", of: project.board, plan, into: &$1) }
     }
 
     func observe(_ user: [UInt8], in project: TestProject) throws -> String? {

@@ -162,22 +162,24 @@ extension TestProject {
     /// Adopts another tie rule, which changes no rank. Run dimensions and snapshots can't be re-ranked.
     private func rerank() throws {
         func step(_ body: (Shard, inout RecordBuilder) throws -> Void) throws {
-            try cluster[board].loading { $0.drafts.missingForDraft(of: board) }.commit(body)
+            try cluster[board].loading { $0.reranking.missingForDraft(of: board) }.commit(body)
         }
         var rules = try shard(of: board).describe(board, now: now).definition
         guard rules.runDimensions.isEmpty, rules.windows.allSatisfy({ $0.snapshotsKept == nil }) else { return }
         let id = "replay-\(rules.version)"
         rules.tie = rules.tie == .first ? .last : .first
-        try step { try $0.drafts.startDraft(id, of: board, DraftPlan(rules: rules), into: &$1) }
+        try step { try $0.reranking.startDraft(id, of: board, DraftPlan(rules: rules), into: &$1) }
         for _ in 0..<32 {
-            let status = try #require(try shard(of: board).drafts.draftStatus(id, of: board, now: now))
+            let status = try #require(try shard(of: board).reranking.draftStatus(id, of: board, now: now))
             if status.isReady { break }
             try step { shard, record in
-                guard let wanted = status.wanted else { return try shard.drafts.advanceDraft(of: board, into: &record) }
-                try shard.drafts.fillDraft(of: board, wanted, with: history, isComplete: true, into: &record)
+                guard let wanted = status.wanted else {
+                    return try shard.reranking.advanceDraft(of: board, into: &record)
+                }
+                try shard.reranking.fillDraft(of: board, wanted, with: history, isComplete: true, into: &record)
             }
         }
-        try step { try $0.drafts.setDraftAdopted(true, of: board, into: &$1) }
+        try step { try $0.reranking.setDraftAdopted(true, of: board, into: &$1) }
         #expect(try shard(of: board).describe(board, now: now).definition.tie == rules.tie)
     }
 

@@ -159,7 +159,7 @@ struct ContestTests {
         try harness.enter("ann", 1)
         let result = harness.command { shard, record throws(Refusal) in
             if hasDraft {
-                try shard.drafts.startDraft("r", of: Self.key, DraftPlan(rules: event(hours: 1)), into: &record)
+                try shard.reranking.startDraft("r", of: Self.key, DraftPlan(rules: event(hours: 1)), into: &record)
             }
             _ = try shard.update(Self.key, event(hours: 2), replacing: hasDraft ? 2 : 1, into: &record)
         }

@@ -12,7 +12,7 @@ package struct DraftLevelsQuestion: LeaderboardChange, Hashable, FieldCoded {
     package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] { shard.missing(for: key) }
 
     package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> DraftLevelPage {
-        try shard.drafts.changedLevels(of: key, from: offset, now: record.time)
+        try shard.reranking.changedLevels(of: key, from: offset, now: record.time)
     }
 
     package static let layout = Layout(Self.init, .value(\.key), .count(\.offset))

@@ -18,7 +18,7 @@ package struct DraftPlayersQuestion: LeaderboardQuestion, FieldCoded {
     package var cost: Int { 1 + count / 16 }
 
     package func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> UserNames {
-        UserNames(try shard.drafts.waitingUsers(inDraftOf: key, offset: offset, count: count, now: now))
+        UserNames(try shard.reranking.waitingUsers(inDraftOf: key, offset: offset, count: count, now: now))
     }
 
     package static let layout = Layout(

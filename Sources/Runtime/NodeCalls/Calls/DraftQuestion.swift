@@ -23,12 +23,15 @@ package struct DraftQuestion: LeaderboardChange, Hashable, FieldCoded {
     package var offset: Int
 
     package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] {
-        shard.drafts.missingForComparison(of: key, ranking, now: now)
+        shard.reranking.missingForComparison(of: key, ranking, now: now)
     }
 
     package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> Answer {
-        var answer = Answer(comparison: try shard.drafts.compareDraft(of: key, ranking, from: offset, now: record.time))
-        if ranking == nil, offset == 0 { answer.rankings = try shard.drafts.draftRankings(of: key, now: record.time) }
+        var answer = Answer(
+            comparison: try shard.reranking.compareDraft(of: key, ranking, from: offset, now: record.time))
+        if ranking == nil, offset == 0 {
+            answer.rankings = try shard.reranking.draftRankings(of: key, now: record.time)
+        }
         return answer
     }
 

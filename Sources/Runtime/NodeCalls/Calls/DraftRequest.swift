@@ -42,28 +42,28 @@ package struct DraftRequest: LeaderboardChange, Hashable {
 
     package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] {
         switch step {
-        case .advance, .fill, .setAdopted: shard.drafts.missingForDraft(of: key)
+        case .advance, .fill, .setAdopted: shard.reranking.missingForDraft(of: key)
         case .start, .drop: shard.missing(for: key)
         case .status, .renewMark: shard.missing(for: key, withParts: false)
         }
     }
 
     package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> Answer {
-        let before = try shard.drafts.draftStatus(id, of: key, now: record.time)
+        let before = try shard.reranking.draftStatus(id, of: key, now: record.time)
         switch step {
-        case .start(let plan): try shard.drafts.startDraft(id, of: key, plan, into: &record)
+        case .start(let plan): try shard.reranking.startDraft(id, of: key, plan, into: &record)
         // It may have been put off after the whole had lost its draft.
         case .drop(onlyOwn: true) where before == nil: try shard.drafts.settleLevels(of: key, into: &record)
         case .drop: try shard.drafts.dropDraft(of: key, into: &record)
         case .status: return Answer(before)
         case _ where before == nil: return Answer(nil)
-        case .advance: try shard.drafts.advanceDraft(of: key, into: &record)
+        case .advance: try shard.reranking.advanceDraft(of: key, into: &record)
         case .fill(let wanted, let events, let isComplete):
-            try shard.drafts.fillDraft(of: key, wanted, with: events, isComplete: isComplete, into: &record)
-        case .renewMark: try shard.drafts.renewDraftMark(of: key, into: &record)
-        case .setAdopted(let isAdopted): try shard.drafts.setDraftAdopted(isAdopted, of: key, into: &record)
+            try shard.reranking.fillDraft(of: key, wanted, with: events, isComplete: isComplete, into: &record)
+        case .renewMark: try shard.reranking.renewDraftMark(of: key, into: &record)
+        case .setAdopted(let isAdopted): try shard.reranking.setDraftAdopted(isAdopted, of: key, into: &record)
         }
-        return Answer(try shard.drafts.draftStatus(id, of: key, now: record.time))
+        return Answer(try shard.reranking.draftStatus(id, of: key, now: record.time))
     }
 
     package func write(to writer: inout ByteWriter) {

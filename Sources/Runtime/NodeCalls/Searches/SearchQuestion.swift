@@ -52,7 +52,7 @@ package struct SearchQuestion<Search: RankingSearch>: LeaderboardQuestion {
 
     package func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> Answer {
         try answer(
-            from: SortedRows(shard.drafts.definition(of: key, ordering: board, now: now), isReversed: isReversed) {
+            from: SortedRows(shard.reranking.definition(of: key, ordering: board, now: now), isReversed: isReversed) {
                 request, metadata throws(Refusal) in
                 try shard.page(key, board, request, seenBy: viewer, metadata: metadata, now: now)
             })

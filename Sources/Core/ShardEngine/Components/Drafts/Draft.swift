@@ -45,12 +45,6 @@ final class Draft {
 }
 
 extension Leaderboard {
-
-    /// Whether prizes or promotions depend on a closed season, now or when a replay was adopted.
-    func isFinalResult(_ slot: SeasonSlot) -> Bool {
-        slot.isClosed && !slot.isDraft && (hasResult(slot) || members.notes[slot.note.scoring.bytes] != nil)
-    }
-
     /// The season in which a score counts in one of the draft's own windows, whether it has a slot or not.
     func draftSeason(of window: WindowDefinition, for score: ReplayedEvent) -> Season? {
         let name = window.name.otherSide

@@ -93,16 +93,19 @@ extension Drafts {
 
     /// Seals a slot of the draft, or the counterpart of a real one that has just closed.
     ///
-    /// - Parameter dropped: the real seasons that the closing has removed
+    /// - Parameters:
+    ///   - dropped: the real seasons that the closing has removed
+    ///   - isFinal: whether prizes or promotions depend on a season
     func closeInDraft(
         _ slot: Leaderboard.SeasonSlot, dropping dropped: [SeasonName], of leaderboard: Leaderboard,
+        isFinal: (Leaderboard.SeasonSlot) -> Bool,
         into record: inout RecordBuilder
     ) {
         guard let draft = leaderboard.draft, !draft.rebuiltWindows.contains(slot.window) else { return }
         if let index = leaderboard.draftIndex(of: slot.ranking), !leaderboard.seasons[index].isClosed {
             let real = leaderboard.original(of: leaderboard.seasons[index])
             // A level asks the whole when it follows an exchange.
-            let keepsResult = !leaderboard.kind.isPart && leaderboard.isFinalResult(real) && !draft.state.changesResults
+            let keepsResult = !leaderboard.kind.isPart && isFinal(real) && !draft.state.changesResults
             let removesUsers = draft.state.hasUsers && !draft.state.isAdopted
             if keepsResult, !removesUsers || draft.scoring != leaderboard.scoring {
                 changeDraft(.discard(slot: index), of: leaderboard, &record)
@@ -118,7 +121,10 @@ extension Drafts {
     }
 
     /// Gives the draft an empty board for each ranking that changes. Returns whether any needs the history.
-    func layOutDraft(_ draft: Draft, of leaderboard: Leaderboard, into record: inout RecordBuilder) throws(Refusal)
+    func layOutDraft(
+        _ draft: Draft, of leaderboard: Leaderboard, isFinal: (Leaderboard.SeasonSlot) -> Bool,
+        into record: inout RecordBuilder
+    ) throws(Refusal)
         -> Bool
     {
         let current = leaderboard.scoring
@@ -128,7 +134,7 @@ extension Drafts {
         var copied: [(slot: Leaderboard.SeasonSlot, scoring: Scoring?)] = []
         for slot in leaderboard.seasons where !slot.isDraft && !draft.rebuiltWindows.contains(slot.window) {
             let own = leaderboard[slot.note.scoring] ?? current
-            let keepsResult = leaderboard.isFinalResult(slot) && !draft.state.changesResults
+            let keepsResult = isFinal(slot) && !draft.state.changesResults
             let new = keepsResult ? own : draft.scoring
             guard new != own || copiesAll, !(keepsResult && draft.state.isAdopted) else { continue }
             usesHistory = usesHistory || !own.hasSameEntries(as: new)

@@ -48,7 +48,7 @@ struct PlayerTally {
     }
 
     /// Skips an event that it has seen.
-    mutating func add(_ event: ReplayedEvent, _ recount: Recount) {
+    mutating func add(_ event: ReplayedEvent, isStruck: Bool, _ recount: Recount) {
         guard event.order > lastOrder else { return }
         lastOrder = event.order
         // Removals aren't held back with the scores, so only the next score tells of one.
@@ -64,7 +64,6 @@ struct PlayerTally {
         firstArrival = min(firstArrival, event.arrivedAt)
         let state = recount.draft.state
         var isRefused = state.hasExclusion && !state.isAdopted && state.exclusions.last?.refuses(event) == true
-        let isStruck = recount.whole.disregards(event, in: recount.leaderboard)
         for target in recount.targets(of: event) {
             var ranking = rankings[target.ranking] ?? Ranking(lacksBeginning: target.isFirst == false, own: target.own)
             if ranking.mayHaveLeft, target.isFirst ?? event.isFirst { ranking = Ranking(own: target.own) }

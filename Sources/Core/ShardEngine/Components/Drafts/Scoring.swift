@@ -120,9 +120,6 @@ extension Leaderboard {
         return self[Note.cutoff(of: user)]?.time
     }
 
-    /// Whether a score counts under no rules at all.
-    func disregards(_ event: ReplayedEvent, in owner: Leaderboard) -> Bool {
-        !event.id.isEmpty && isStruck(event.id)
-            || event.override == nil && isVoid(event.score, at: event.at, of: event.user, in: owner)
-    }
+    /// Whether a replay has left a closed season under its former rules.
+    func hasOwnScoring(_ slot: SeasonSlot) -> Bool { members.notes[slot.note.scoring.bytes] != nil }
 }

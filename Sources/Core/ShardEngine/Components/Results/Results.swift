@@ -174,6 +174,11 @@ extension Leaderboard {
     fileprivate func claimHold(of window: String) -> ClaimHold? {
         showsAllTime(window) && rewards(of: window).isEmpty ? nil : form.definition.contest.claimHold
     }
+
+    /// Whether prizes or promotions depend on a closed season, now or when a replay was adopted.
+    func isFinalResult(_ slot: SeasonSlot) -> Bool {
+        slot.isClosed && !slot.isDraft && (hasResult(slot) || hasOwnScoring(slot))
+    }
 }
 
 extension Results: ShardComponent {

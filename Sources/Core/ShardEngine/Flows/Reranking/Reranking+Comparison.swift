@@ -2,7 +2,7 @@ package import Leaderboards
 package import ShardModel
 
 // Precondition: the pieces returned by `missingForComparison` are loaded. A nil ranking is the usual one.
-extension Drafts {
+extension Reranking {
     /// One side of a comparison. A season that it lacks is empty.
     private typealias Side = (leaderboard: Leaderboard, name: SeasonName?)
 
@@ -28,7 +28,7 @@ extension Drafts {
     {
         let whole = try shard.resident(key, at: now)
         var (page, found, work) = (DraftLevelPage(), [DraftRanking](), 0)
-        for (index, part) in levels(of: whole).enumerated().dropFirst(offset) where part.draft != nil {
+        for (index, part) in shard.drafts.levels(of: whole).enumerated().dropFirst(offset) where part.draft != nil {
             guard work < RecordBuilder.Work.stepMax else {
                 page.next = index
                 break
@@ -52,7 +52,7 @@ extension Drafts {
     {
         let whole = shard.missing(for: key, withParts: shard.inMemory(key)?.form.hasParts != true)
         guard whole.isEmpty, let leaderboard = shard.numbers[key].map(shard.residentLeaderboard) else { return whole }
-        let part = ranking?.level.flatMap { number(of: $0, in: leaderboard) }
+        let part = ranking?.level.flatMap { shard.drafts.number(of: $0, in: leaderboard) }
         if let stored = part.flatMap(shard.missing(numbered:)) { return [stored] }
         guard let owner = owner(of: ranking, in: leaderboard) else { return [] }
         return sides(of: ranking, in: owner, now: now).flatMap { owner, name in
@@ -119,12 +119,12 @@ extension Drafts {
 
     private func owner(of ranking: DraftRanking?, in whole: Leaderboard) -> Leaderboard? {
         guard let name = ranking?.level else { return whole }
-        return number(of: name, in: whole).flatMap(level(numbered:))
+        return shard.drafts.number(of: name, in: whole).flatMap(shard.drafts.level(numbered:))
     }
 
     /// The real side, then the draft's.
     private func sides(of ranking: DraftRanking?, in leaderboard: Leaderboard, now: Timestamp) -> [Side] {
-        let (draft, legacy) = (leaderboard.draft, legacyDraft(of: leaderboard))
+        let (draft, legacy) = (leaderboard.draft, shard.drafts.legacyDraft(of: leaderboard))
         var (real, new) = (ranking?.season, ranking?.season)
         let rules =
             draft.map { leaderboard.definition.merging($0.state.rules, since: $0.state.base) } ?? legacy?.definition

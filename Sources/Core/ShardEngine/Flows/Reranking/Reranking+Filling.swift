@@ -3,7 +3,7 @@ import RankTrees
 package import ShardModel
 
 // Precondition: the pieces returned by `missingForDraft(of:)` are loaded.
-extension Drafts {
+extension Reranking {
     /// The most members in a batch, and about the most entries that a step writes. New scores wait for a step.
     private static let batchCountMax = 256
     private static let stepEntryCountMax = 512
@@ -16,24 +16,24 @@ extension Drafts {
         else { return whole }
         draft.isInUse = true
         let own = leaderboard.missingBoards(of: leaderboard.exchangedSlots)
-        return own + missingSeasons(ofLevelsOf: leaderboard, draft)
-            + (legacyDraft(of: leaderboard).map { $0.missingBoards(of: $0.seasons) } ?? [])
+        return own + shard.drafts.missingSeasons(ofLevelsOf: leaderboard, draft)
+            + (shard.drafts.legacyDraft(of: leaderboard).map { $0.missingBoards(of: $0.seasons) } ?? [])
     }
 
     /// Takes the next step that needs no scores from the history.
     package func advanceDraft(of key: LeaderboardKey, into record: inout RecordBuilder) throws(Refusal) {
         let leaderboard = try shard.resident(key, at: record.time)
         guard let draft = leaderboard.draft else { return }
-        if leaderboard.hasLaggingLevels { return try settleLevels(of: key, into: &record) }
+        if leaderboard.hasLaggingLevels { return try shard.drafts.settleLevels(of: key, into: &record) }
         if leaderboard.isDraftOversized {
             // A refusal fails the replay with its reason, but would leave an adopted one in place.
             if !draft.state.isAdopted { try leaderboard.account?.require(leaderboard.draftGrowth) }
-            return try dropDraft(of: key, into: &record)
+            return try shard.drafts.dropDraft(of: key, into: &record)
         }
         guard let fill = draft.fill else { return try beginFill(of: leaderboard, into: &record) }
         guard fill.levels.isLaidOut else { return try layOutLevels(of: leaderboard, fill, into: &record) }
-        if fill.horizon == nil { fill.setMark(mark(leaderboard, into: &record)) }
-        let recount = Recount(leaderboard, draft, legacy: legacyDraft(of: leaderboard), at: record.time)
+        if fill.horizon == nil { fill.setMark(shard.drafts.mark(leaderboard, into: &record)) }
+        let recount = Recount(leaderboard, draft, legacy: shard.drafts.legacyDraft(of: leaderboard), at: record.time)
         let limit = record.operationCount + Self.stepEntryCountMax
         let (levels, end) = (recounts(ofLevelsOf: recount, at: record.time), record.batchEnd)
         while fill.isRead, let user = fill.batch.first {
@@ -48,8 +48,8 @@ extension Drafts {
         guard try writeStrays(levels, fill, limit: limit, into: &record) else { return }
         draft.abandonFill()
         if draft.state.isFilled { return }
-        deleteLegacyDraft(of: leaderboard, into: &record)
-        updateDraft(of: leaderboard, &record) {
+        shard.drafts.deleteLegacyDraft(of: leaderboard, into: &record)
+        shard.drafts.updateDraft(of: leaderboard, &record) {
             $0?.isFilled = true
             $0?.counts = fill.counts
         }
@@ -64,7 +64,7 @@ extension Drafts {
         guard let draft = leaderboard.draft, let fill = draft.fill, fill.wanted?.mark == wanted.mark,
             fill.mark?.at == wanted.markedAt, Set(wanted.users).isSuperset(of: fill.batch)
         else { return }
-        let recount = Recount(leaderboard, draft, legacy: legacyDraft(of: leaderboard), at: record.time)
+        let recount = Recount(leaderboard, draft, legacy: shard.drafts.legacyDraft(of: leaderboard), at: record.time)
         let levels = recounts(ofLevelsOf: recount, at: record.time)
         // Another leaderboard may have had the same name.
         let absences = leaderboard.absences
@@ -91,24 +91,27 @@ extension Drafts {
     /// Replaces a mark that the history won't get.
     package func renewDraftMark(of key: LeaderboardKey, into record: inout RecordBuilder) throws(Refusal) {
         let leaderboard = try shard.resident(key, at: record.time)
-        if let fill = leaderboard.draft?.fill, fill.mark != nil { fill.setMark(mark(leaderboard, into: &record)) }
+        if let fill = leaderboard.draft?.fill, fill.mark != nil {
+            fill.setMark(shard.drafts.mark(leaderboard, into: &record))
+        }
     }
 
     /// Starts a pass over all members, or over the stale ones of a filled draft.
     func beginFill(of leaderboard: Leaderboard, into record: inout RecordBuilder) throws(Refusal) {
         guard let draft = leaderboard.draft else { return }
         if draft.state.isFilled { return beginRefresh(of: leaderboard, draft, into: &record) }
-        guard importMembers(of: leaderboard, draft, into: &record) else { return }
-        let usesHistory = try layOutDraft(draft, of: leaderboard, into: &record)
+        guard shard.drafts.importMembers(of: leaderboard, draft, into: &record) else { return }
+        let usesHistory = try shard.drafts.layOutDraft(
+            draft, of: leaderboard, isFinal: leaderboard.isFinalResult, into: &record)
         if !draft.state.isAdopted { shard.removeNotes(Note.staleUsers.bytes, of: leaderboard, &record) }
-        updateDraft(of: leaderboard, &record) { $0?.usesHistory = usesHistory }
+        shard.drafts.updateDraft(of: leaderboard, &record) { $0?.usesHistory = usesHistory }
         let hasWork = usesHistory || leaderboard.seasons.contains(where: \.isDraft)
         if hasWork, !leaderboard.isOrderedByTime { shard.orderByTime(leaderboard, into: &record) }
         let fill = DraftFill(waiting: 0..<(hasWork ? UInt32(leaderboard.members.table.slotCapacity) : 0))
-        fill.levels.begin(with: levels(of: leaderboard).map(\.number))
+        fill.levels.begin(with: shard.drafts.levels(of: leaderboard).map(\.number))
         // New players wait for the levels too.
         if !fill.levels.isLaidOut { fill.waiting = 0..<UInt32.max }
-        fill.setMark(usesHistory && fill.levels.isLaidOut ? mark(leaderboard, into: &record) : nil)
+        fill.setMark(usesHistory && fill.levels.isLaidOut ? shard.drafts.mark(leaderboard, into: &record) : nil)
         leaderboard.draft?.fill = fill
         leaderboard.draft?.isInUse = true
     }
@@ -117,7 +120,7 @@ extension Drafts {
         let recount = Recount(leaderboard, draft, legacy: nil, at: record.time)
         let fill = DraftFill(waiting: 0..<0)
         // Each level is asked for each player.
-        let parts = levels(of: leaderboard)
+        let parts = shard.drafts.levels(of: leaderboard)
         let count = min(Self.batchCountMax, 1 + 32_768 / (parts.count + 1))
         fill.batch = leaderboard.users(in: Note.staleUsers, limit: count)
         listLevels(ofBatch: fill, among: parts, of: leaderboard)
@@ -125,12 +128,14 @@ extension Drafts {
         for user in fill.batch { fill.tallies[user] = PlayerTally(of: user, recount) }
         let usesHistory =
             draft.state.usesHistory || !draft.ownWindows.isEmpty || fill.tallies.values.contains(where: \.regainsScores)
-        fill.setMark(usesHistory ? mark(leaderboard, into: &record) : nil)
+        fill.setMark(usesHistory ? shard.drafts.mark(leaderboard, into: &record) : nil)
         draft.fill = fill
     }
 
     private func nextBatch(_ recount: Recount, _ fill: DraftFill, into record: inout RecordBuilder) {
-        if fill.horizon ?? 0 <= fill.waiting.lowerBound { fill.setMark(mark(recount.leaderboard, into: &record)) }
+        if fill.horizon ?? 0 <= fill.waiting.lowerBound {
+            fill.setMark(shard.drafts.mark(recount.leaderboard, into: &record))
+        }
         let members = recount.leaderboard.members
         let count = min(Self.batchCountMax, max(1, 16 * Self.stepEntryCountMax / (recount.lookupCount + 1)))
         let end = min(fill.waiting.lowerBound + UInt32(count), fill.waiting.upperBound, fill.horizon ?? .max)
@@ -167,7 +172,7 @@ extension Drafts {
         for row in verdict.rows {
             if record.operationCount >= limit || record.isFull { return false }
             if let (window, season) = row.own, leaderboard.draftIndex(of: row.ranking) == nil {
-                try addDraftSlot(season, ofOwn: window, leaderboard, &record)
+                try shard.drafts.addDraftSlot(season, ofOwn: window, leaderboard, &record)
             }
             guard let slot = leaderboard.draftIndex(of: row.ranking), let board = leaderboard.seasons[slot].board
             else { continue }
@@ -184,7 +189,9 @@ extension Drafts {
                 arrivals.orders[Int(member)] = row.order
                 index = board.correctedIndex(of: member) { arrivals.orders[Int($0)] }
             }
-            if let index { changeDraft(.reorder(slot: slot, user: user, index: index), of: leaderboard, &record) }
+            if let index {
+                shard.drafts.changeDraft(.reorder(slot: slot, user: user, index: index), of: leaderboard, &record)
+            }
         }
         if leaderboard.members.withdrawn[member] == nil { fill.counts.carried += verdict.carriedCount }
         return true

@@ -3,10 +3,12 @@ import RankTrees
 import ShardModel
 
 // The steps of a `LevelFill`.
-extension Drafts {
+extension Reranking {
     func recounts(ofLevelsOf whole: Recount, at time: Timestamp) -> LevelRecounts {
         LevelRecounts(whole) { number in
-            guard let part = level(numbered: number), let draft = whole.leaderboard.draft, part.draft != nil else {
+            guard let part = shard.drafts.level(numbered: number), let draft = whole.leaderboard.draft,
+                part.draft != nil
+            else {
                 return nil
             }
             return Recount(part, draft, legacy: nil, at: time, levelOf: whole.leaderboard)
@@ -18,8 +20,10 @@ extension Drafts {
         let (levels, end) = (fill.levels, record.batchEnd)
         while let number = levels.unlisted.last {
             guard record.isBefore(end), !record.isFull else { return }
-            if let part = level(numbered: number) {
-                if levels.unvisited.contains(number) { try layOutDraft(ofLevel: part, like: whole, into: &record) }
+            if let part = shard.drafts.level(numbered: number) {
+                if levels.unvisited.contains(number) {
+                    try shard.drafts.layOutDraft(ofLevel: part, like: whole, into: &record)
+                }
                 levels.markVisited(number)
                 guard listMembers(of: part, in: whole, levels, &record) else { continue }
             }
@@ -27,7 +31,7 @@ extension Drafts {
             levels.nextMember = 0
         }
         fill.waiting = 0..<UInt32(whole.members.table.slotCapacity)
-        fill.setMark(whole.draft?.state.usesHistory == true ? mark(whole, into: &record) : nil)
+        fill.setMark(whole.draft?.state.usesHistory == true ? shard.drafts.mark(whole, into: &record) : nil)
     }
 
     /// Returns whether all are listed.
@@ -55,7 +59,7 @@ extension Drafts {
         guard whole.form.hasParts, fill.tallies[user] != nil else { return }
         let numbers: [UInt32] =
             event.kind == .score
-            ? event.levels(in: whole).compactMap { number(of: $0, in: whole) }
+            ? event.levels(in: whole).compactMap { shard.drafts.number(of: $0, in: whole) }
             : fill.levels.tallies[user].map { Array($0.keys) } ?? []
         for number in numbers {
             guard let recount = recounts[number] else { continue }
@@ -98,7 +102,8 @@ extension Drafts {
             record.work += 1
             guard let (number, member) = levels.strays.last else {
                 guard let number = levels.unfinished.popLast() else { return true }
-                levels.strays = level(numbered: number)?.members.withdrawn.keys.sorted().map { (number, $0) } ?? []
+                levels.strays =
+                    shard.drafts.level(numbered: number)?.members.withdrawn.keys.sorted().map { (number, $0) } ?? []
                 continue
             }
             if let recount = recounts[number], recount.leaderboard.members.table.contains(member) {

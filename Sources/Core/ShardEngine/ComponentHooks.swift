@@ -53,6 +53,8 @@ extension Components: EntryHooks {
         board.totals?.compare(left, right)
     }
 
+    static func derivedKey(of slot: UInt32, in board: Board) -> AnyHashable? { board.totals?.row(of: slot) }
+
     @inline(__always)
     static func complete(_ entry: inout Entry, at slot: UInt32, of board: Board) {
         board.totals?.addDisplay(to: &entry)

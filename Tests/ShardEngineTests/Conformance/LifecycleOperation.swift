@@ -239,7 +239,7 @@ extension TestProject {
     func reviews(of user: [UInt8], in key: LeaderboardKey) throws -> [ScoreReview] {
         var filter = ReviewFilter()
         filter.user = user
-        return try shard(of: key).reviews.reviews(of: key, filter, now: now)
+        return try shard(of: key).listReviews(of: key, filter, now: now)
     }
 }
 

@@ -15,7 +15,7 @@ struct ReviewSample: StateSample {
 
     func fill(_ project: TestProject) throws {
         try project.change(project.board) {
-            try $0.reviews.setReviewRules([ReviewRule(.beyond, 3, .hide)], of: project.board, into: &$1)
+            try $0.setReviewRules([ReviewRule(.beyond, 3, .hide)], of: project.board, into: &$1)
         }
         for user in TestProject.players {
             try project.submit(project.batch(user, 5))
@@ -23,7 +23,7 @@ struct ReviewSample: StateSample {
     }
 
     func observe(_ user: [UInt8], in project: TestProject) throws -> String? {
-        let isListed = project.cluster[project.board].shard.reviews.reviewSummaries(of: project.name).contains {
+        let isListed = project.cluster[project.board].shard.reviewSummaries(of: project.name).contains {
             $0.key == project.board
         }
         return try project.reviews(of: user, in: project.board).first.map { "\($0.id) \($0.hides) \(isListed)" }

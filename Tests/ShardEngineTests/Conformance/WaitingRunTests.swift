@@ -175,7 +175,7 @@ struct WaitingRunTests {
     func pace() throws {
         try project.requireVerdicts()
         try project.change(project.board) {
-            try $0.reviews.setReviewRules([ReviewRule(.pace, 2, seconds: 10, .hide)], of: project.board, into: &$1)
+            try $0.setReviewRules([ReviewRule(.pace, 2, seconds: 10, .hide)], of: project.board, into: &$1)
         }
         _ = try decide(project.finishRun(bob, 5), .accept)
         #expect(try [1, 99].map { try project.finishRun(bob, $0).isHidden } == [false, true])

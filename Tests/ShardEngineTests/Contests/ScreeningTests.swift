@@ -14,7 +14,7 @@ struct ScreeningTests {
 
     private func set(_ rules: ReviewRule...) throws {
         try harness.command { shard, record throws(Refusal) in
-            try shard.reviews.setReviewRules(rules, of: key, into: &record)
+            try shard.setReviewRules(rules, of: key, into: &record)
         }
         .get()
         harness.commit()
@@ -74,7 +74,7 @@ struct ScreeningTests {
         #expect(try harness.replayed().stateHash() == hash)
         harness.checkpoint()
         try harness.restart()
-        #expect(harness.shard.reviews.reviewSummaries(of: "p").map(\.summary.openCount) == [9])
+        #expect(harness.shard.reviewSummaries(of: "p").map(\.summary.openCount) == [9])
         #expect(harness.shard.hasStored)
         #expect(try harness.stateHash() == hash)
     }

@@ -27,7 +27,7 @@ struct SharedLimitTests {
             dimensions: ["car"], runDimensions: ["car"])
         let harness = Examples.harness(definition, settings: settings)
         try harness.command { shard, record throws(Refusal) in
-            try shard.reviews.setReviewRules([ReviewRule(.beyond, 9, reaction)], of: key, into: &record)
+            try shard.setReviewRules([ReviewRule(.beyond, 9, reaction)], of: key, into: &record)
         }.get()
         harness.commit()
         harness.shard.quotas.setBudgets { Budget(plan, used: harness.shard.usage(of: $0).holdings) }
@@ -88,7 +88,7 @@ struct SharedLimitTests {
         for score: Int64 in [10, 99, 20] { try harness.enter("eve", score) }
         var filter = ReviewFilter()
         filter.user = Array("eve".utf8)
-        let reviews = try harness.shard.reviews.reviews(of: key, filter, now: harness.now)
+        let reviews = try harness.shard.listReviews(of: key, filter, now: harness.now)
         #expect(reviews.map(\.score.double) == [99])
         #expect(reviews.map(\.coveredCount) == [1])
     }

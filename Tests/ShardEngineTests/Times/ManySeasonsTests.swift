@@ -88,7 +88,7 @@ struct ManySeasonsTests {
             harness.commit()
         }
         try harness.command { shard, record throws(Refusal) in
-            try shard.reviews.setReviewRules([ReviewRule(.beyond, 9, .hide)], of: Examples.key, into: &record)
+            try shard.setReviewRules([ReviewRule(.beyond, 9, .hide)], of: Examples.key, into: &record)
         }.get()
         let cheaters = (0..<500).map { Entrant(user: "c\($0)", score: [.integer(10)]) }
         #expect(try 200..<400 ~= harness.submit(SubmissionBatch(cheaters)).count)

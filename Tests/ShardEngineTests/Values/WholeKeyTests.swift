@@ -59,7 +59,7 @@ struct WholeKeyTests {
                 try change(keys, in: harness) { shard, record in
                     let result = algebra.result(of: keys[1...].map { shard.keyspace.source($0, at: record.time)! })
                     if isSet {
-                        return shard.keyspace.store(
+                        return shard.values.store(
                             .makingSet(of: result), madeBy: recipe, in: target, seed: 1, into: &record)
                     }
                     shard.keyspace.store(result, madeBy: recipe, in: target, seed: 1, into: &record)

@@ -14,7 +14,7 @@ package struct HidingOriginQuestion: LeaderboardQuestion, FieldCoded {
         var filter = ReviewFilter()
         (filter.user, filter.limit) = (user, .max)
         // It's refused only if the key has neither a set nor any reviews.
-        let reviews = (try? shard.reviews.reviews(of: key, filter, now: now)) ?? []
+        let reviews = (try? shard.listReviews(of: key, filter, now: now)) ?? []
         return shard.adoptions.origin(key, of: user, reviews: reviews).map { [$0] } ?? []
     }
 

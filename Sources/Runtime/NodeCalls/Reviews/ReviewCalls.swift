@@ -11,7 +11,7 @@ package struct ReviewRulesQuestion: LeaderboardQuestion, FieldCoded {
     package let key: LeaderboardKey
 
     package func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> [[ReviewRule]] {
-        try shard.reviews.reviewRules(of: key, now: now).map { [$0] } ?? []
+        try shard.reviewRules(of: key, now: now).map { [$0] } ?? []
     }
 
     package static let layout = Layout(Self.init, .value(\.key))
@@ -27,8 +27,8 @@ package struct ReviewRulesRequest: LeaderboardChange, FieldCoded {
     let isMigration: Bool
 
     package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> Bool {
-        if isMigration, try shard.reviews.reviewRules(of: key, now: record.time) != nil { return false }
-        try shard.reviews.setReviewRules(rules, of: key, into: &record)
+        if isMigration, try shard.reviewRules(of: key, now: record.time) != nil { return false }
+        try shard.setReviewRules(rules, of: key, into: &record)
         return true
     }
 
@@ -45,7 +45,7 @@ package struct ReviewsQuestion: LeaderboardQuestion, FieldCoded {
     package var cost: Int { 1 + min(filter.limit, 1000) / 16 }
 
     package func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> [ScoreReview] {
-        try shard.reviews.reviews(of: key, filter, now: now)
+        try shard.listReviews(of: key, filter, now: now)
     }
 
     package static let layout = Layout(Self.init, .value(\.key), .value(\.filter))
@@ -79,7 +79,7 @@ package struct ConditionalDecisionRequest: LeaderboardChange, FieldCoded {
     package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> [ScoreReview] {
         var filter = ReviewFilter()
         filter.id = request.id
-        let review = try shard.reviews.reviews(of: key, filter, now: record.time).first
+        let review = try shard.listReviews(of: key, filter, now: record.time).first
         return review?.coveredCount == coveredCount ? try request.apply(to: shard, into: &record) : []
     }
 
@@ -124,7 +124,7 @@ package struct ReviewedBoardsQuestion: LeaderboardQuestion, FieldCoded {
     package var options: ReadOptions { ReadOptions(relaxed: scope == .openInAllProjects) }
 
     package func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> [Board] {
-        shard.reviews.reviewSummaries(of: scope == .openInAllProjects ? nil : key.project).compactMap { key, summary in
+        shard.reviewSummaries(of: scope == .openInAllProjects ? nil : key.project).compactMap { key, summary in
             let isWanted =
                 switch scope {
                 case .rules: summary.hasRules

@@ -157,7 +157,7 @@ private struct CrossingVisit {
                 try runner.store(part, in: hidden.visible, stagedAs: hidden, &record)
                 return []
             }
-            if answer.isRepeated || answer.replies.count > 0 { shard.keyspace.remove(hidden, into: &record) }
+            if answer.isRepeated || answer.replies.count > 0 { shard.values.remove(hidden, into: &record) }
         case .setAside(let number):
             once(number, &record) { runner, record throws(CommandError) in
                 guard let item = KeyItem(hidden.visible, in: runner.shard, at: runner.now) else { throw .noSuchKey }
@@ -176,13 +176,13 @@ private struct CrossingVisit {
         case .dropAside:
             // If the step is repeated, the key may have another set.
             if !shard.contains(key) { shard.adoptions.disinherit(key, into: &record) }
-            shard.keyspace.remove(hidden, into: &record)
+            shard.values.remove(hidden, into: &record)
         case .dropIntent:
             answer.hasIntent = shard.transactions.dropIntent(of: step.crossing, beside: key, into: &record)
         case .dropFootprints:
             // Any others expire.
             for key in step.keys where !record.isFull {
-                shard.keyspace.remove(key.hidden(.footprint, step.crossing), into: &record)
+                shard.values.remove(key.hidden(.footprint, step.crossing), into: &record)
             }
         case .skip(let number): once(number, &record) { _, _ in [] }
         case .renew: shard.holds.renew(step.holder)

@@ -96,7 +96,7 @@ extension CommandRunner {
         let causes = try admit(part.causes, under: key, &record)
         let target = part.isFirst && part.isLast ? key : staged
         if part.isFirst {
-            shard.keyspace.remove(target, into: &record)
+            shard.values.remove(target, into: &record)
         } else if KeyItem(staged, in: shard, at: now) == nil {
             throw CommandError("TRYAGAIN the keys were flushed or lost while they were copied")
         }

@@ -94,7 +94,7 @@ extension CommandRunner {
         if isWorkedOut {
             shard.keyspace.store(entries, madeBy: recipe, in: key, seed: seed, into: &record)
         } else {
-            shard.keyspace.remove(key, into: &record)
+            shard.values.remove(key, into: &record)
             try enter(entries.lazy.map { ($0.member, $0.score) }, into: key, &record)
         }
         shard.adoptions.inherit(causes, under: key, into: &record)

@@ -77,7 +77,7 @@ extension CommandRunner {
 
     /// Deletes the key if the deadline has passed. Precondition: it isn't a leaderboard with a definition.
     func setDeadline(_ deadline: Timestamp?, of key: LeaderboardKey, _ item: KeyItem, _ record: inout RecordBuilder) {
-        if let deadline, deadline <= now { return shard.keyspace.remove(key, into: &record) }
+        if let deadline, deadline <= now { return shard.values.remove(key, into: &record) }
         switch item {
         case .sortedSet(let set): shard.keyspace.setDeadline(deadline, of: set, into: &record)
         case .value: shard.values.change(key, .setDeadline(deadline), seed: seed, into: &record)
@@ -101,7 +101,7 @@ extension CommandRunner {
         try requireRoom(
             name, writing: isWorkedOut ? recipe.encoded.count : byteCount, growth: byteCount - (old?.byteCount ?? 0))
         guard !isWorkedOut else {
-            return shard.keyspace.store(making, madeBy: recipe, in: key(name), seed: seed, into: &record)
+            return shard.values.store(making, madeBy: recipe, in: key(name), seed: seed, into: &record)
         }
         delete(name, old, &record)
         change(name, making, &record)

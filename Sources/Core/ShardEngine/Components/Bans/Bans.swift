@@ -48,14 +48,14 @@ extension Bans: ShardComponent {
         case .partialRestore(let restore): followProjectBans(in: restore)
         case .projectErasure(let erasure):
             // The erasure's own operation lifts the ban.
-            let (user, project) = (erasure.user, erasure.project)
-            guard erasure.isByPlayer, hasBan(on: user, in: project) else { return }
-            erasure.afterwards.append {
-                shard.changeBan(to: true, project: project, user: user, isTold: false, into: &$0)
-            }
+            erasure.renewsBan = erasure.isByPlayer && hasBan(on: erasure.user, in: erasure.project)
         case .purge(let project):
             for user in bannedUsers(of: project, after: nil, limit: Self.purgedBanCountMax) {
-                shard.changeBan(to: false, project: project, user: user, isTold: false, into: &record)
+                user.withUnsafeBytes { user in
+                    // No leaderboard is left to show them in.
+                    shard.log(UserOperation(project: project, user: user, kind: .pardon, isTold: false), into: &record)
+                    _ = shard.account(of: project).setBanned(false, user)
+                }
             }
         case .creation, .redefinition, .reranking, .deletion, .undeletion, .erasure, .selfErasure, .closing, .rewrite,
             .levelClear:

@@ -23,7 +23,7 @@ extension CrossShardTransactions {
     }
 
     func joinedParts(ofIntent intent: LeaderboardKey) -> [UInt8]? {
-        guard let crossing = JointStepFinder.number(in: intent.id, .intent),
+        guard let crossing = CrossShardTransactions.number(in: intent.id, .intent),
             let parts = shard.values.value(intent.hidden(.staged, crossing), at: shard.time)
         else { return nil }
         return (0..<UInt32(parts.count)).flatMap { parts[Self.fieldName($0)] ?? [] }
@@ -56,8 +56,8 @@ extension CrossShardTransactions {
             guard let store = shard.values.valueStore(ofProject: project) else { continue }
             var intents: [UInt64: String] = [:]
             store.members.notes.forEachDeadline { deadline, id in
-                if let crossing = JointStepFinder.number(in: id, .intent) { intents[crossing] = id }
-                if let crossing = JointStepFinder.number(in: id, .lock) {
+                if let crossing = CrossShardTransactions.number(in: id, .intent) { intents[crossing] = id }
+                if let crossing = CrossShardTransactions.number(in: id, .lock) {
                     shard.holds.lock(LeaderboardKey(project: project, id: id).visible, for: crossing)
                 }
                 return deadline <= latest

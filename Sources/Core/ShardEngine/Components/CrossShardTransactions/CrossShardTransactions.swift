@@ -45,7 +45,7 @@ package struct CrossShardTransactions {
     package func dropIntent(of crossing: UInt64, beside key: LeaderboardKey, into record: inout RecordBuilder) -> Bool {
         shard.holds.endInterruption(of: crossing)
         guard let head = head(key.hidden(.intent, crossing)) else { return false }
-        if head.isLongIntent { shard.keyspace.remove(key.hidden(.staged, crossing), into: &record) }
+        if head.isLongIntent { shard.values.remove(key.hidden(.staged, crossing), into: &record) }
         shard.values.change(key.hidden(.intent, crossing), .remove, seed: 0, into: &record)
         return head.packed.first == 0
     }
@@ -56,7 +56,7 @@ package struct CrossShardTransactions {
             return shard.values.change(intent, .remove, seed: 0, into: &record)
         }
         // On the first report of a long one, before the dead attempt's holds lapse.
-        if head(intent)?.packed == [0], let crossing = JointStepFinder.number(in: intent.id, .intent) {
+        if head(intent)?.packed == [0], let crossing = CrossShardTransactions.number(in: intent.id, .intent) {
             shard.holds.noteInterruption(of: crossing, in: intent.project)
         }
         shard.values.change(intent, .patch(offset: 0, [1]), seed: 0, into: &record)
@@ -118,7 +118,7 @@ package struct CrossShardTransactions {
     }
 
     package func unlock(_ key: LeaderboardKey, of crossing: UInt64, into record: inout RecordBuilder) {
-        shard.keyspace.remove(key.hidden(.lock, crossing), into: &record)
+        shard.values.remove(key.hidden(.lock, crossing), into: &record)
         shard.holds.unlock(key, of: crossing)
     }
 
@@ -126,6 +126,13 @@ package struct CrossShardTransactions {
 
     private func head(_ key: LeaderboardKey) -> ValueHead? {
         shard.values.valueStore(of: key)?.members.notes.head(of: key.id)
+    }
+
+    /// Nil unless the id is that of a hidden key with this purpose.
+    static func number(in id: String, _ purpose: LeaderboardKey.Purpose) -> UInt64? {
+        guard LeaderboardKey(project: "", id: id).purpose == purpose else { return nil }
+        let digits = id.utf8.dropLast(LeaderboardKey.valueStoreID.utf8.count).suffix(16)
+        return UInt64(String(decoding: digits, as: UTF8.self), radix: 16)
     }
 }
 

@@ -44,11 +44,12 @@ package struct Exports {
     package func page(_ key: LeaderboardKey, _ selector: BoardSelector, of request: ExportRequest, now: Timestamp)
         throws(Refusal) -> ExportPage?
     {
-        var result = ExportPage(try shard.page(key, selector, .from(offset: 0, limit: 0), metadata: false, now: now))
-        let leaderboard = try shard.resident(key, at: max(now, shard.time))
+        let leaderboard = try shard.use(key, now: now)
         let cover = leaderboard.overlay?.cover()
         defer { cover?.lift() }
         let view = try shard.view(of: leaderboard, selector, now: now)
+        var result = ExportPage(Page())
+        shard.describe(view, of: leaderboard, in: &result.page, now: now)
         expireExports(at: now)
         guard var board = view.board, request.offset > 0 || view.total > 0 else {
             return request.offset == 0 ? result : nil

@@ -9,7 +9,7 @@ import ShardModel
 /// Invariant: each slot of `order` is in `preserved`, or has the same entry in the board except for its key.
 final class FrozenRanking {
     /// An entry, with its value of each dimension. Numbers of values could be reused meanwhile.
-    typealias Row = (entry: Entry, values: [[UInt8]], totals: PlayerTotals.Row?)
+    typealias Row = (entry: Entry, values: [[UInt8]], totals: AnyHashable?)
 
     let project: String
     let request: ExportRequest.Identity
@@ -23,7 +23,7 @@ final class FrozenRanking {
     /// The slots of players who were erased meanwhile. Their ranks stay vacant.
     private var omitted: Set<UInt32> = []
     private(set) var nextOffset = 0
-    private var previous: (rank: Rank, score: Score, totals: PlayerTotals.Row?)?
+    private var previous: (rank: Rank, score: Score, totals: AnyHashable?)?
     /// Kept for a retry.
     private var last: (offset: Int, rows: [Row]) = (0, [])
 
@@ -98,7 +98,7 @@ extension Board {
     fileprivate func row(at slot: UInt32) -> FrozenRanking.Row? {
         guard ranking.forest.contains(slot) else { return nil }
         let values = slices.indices.map { members.valueName(slices[$0].forest.tree(of: slot) ?? 0, dimension: $0) }
-        return (BoardView.entry(slot, rank: Rank(0), true, in: self), values, totals?.row(of: slot))
+        return (BoardView.entry(slot, rank: Rank(0), true, in: self), values, derivedKey(of: slot))
     }
 
     var isBeingExported: Bool { states.frozen?.isEmpty == false }

@@ -30,7 +30,7 @@ final class PlayerTotals {
         var keptCount: Int32 = 0
     }
 
-    struct Row: Equatable {
+    struct Row: Hashable {
         /// Orders totals that are too large for their column.
         var exact: Int128 = 0
         var bits: UInt64 = 0

@@ -8,15 +8,6 @@ extension LeaderboardKey {
 }
 
 extension RedisValues {
-
-    /// The numbers of the value stores that an operation takes values from.
-    func storesSorted(by operation: MoveOperation) -> [UInt32] {
-        guard case .divide(let division) = operation, !division.start.isSeparating,
-            division.stage == .divided || division.stage == .opened && shard.moves.isRelayed
-        else { return [] }
-        return shard.leaderboards.filter { $0.value.key.isSpreadValueStore }.keys.sorted()
-    }
-
     /// Drops the values that belong to other shards.
     func sortOut(_ store: Leaderboard, in layout: ShardLayout) {
         let strangers = store.members.notes.valueIDs.filter {

@@ -47,9 +47,9 @@ package struct RedisValues {
     package func change(
         _ key: LeaderboardKey, _ change: ValueChange, seed: UInt64, into record: inout RecordBuilder
     ) {
-        shard.keyspace.deleteIfExpired(key, into: &record)
+        deleteIfExpired(key, into: &record)
         if case .rename(let id) = change {
-            shard.keyspace.deleteIfExpired(LeaderboardKey(project: key.project, id: id), into: &record)
+            deleteIfExpired(LeaderboardKey(project: key.project, id: id), into: &record)
         }
         if let own = ownStore(of: key) {
             if change == .remove { return shard.delete(SortedSet(leaderboard: own), into: &record) }
@@ -84,7 +84,7 @@ package struct RedisValues {
 
     private func moveToCommonStore(_ key: LeaderboardKey, seed: UInt64, into record: inout RecordBuilder) {
         guard let value = value(key, at: record.time) else { return }
-        shard.keyspace.store(value.making, madeBy: .value(of: key.id), in: key, seed: seed, into: &record)
+        store(value.making, madeBy: .value(of: key.id), in: key, seed: seed, into: &record)
         if let deadline = value.deadline { change(key, .setDeadline(deadline), seed: seed, into: &record) }
     }
 
@@ -130,6 +130,42 @@ package struct RedisValues {
         carryOut(ValueOperation(store: store.number, id: key.id, change: .remove), into: &record)
     }
 
+    /// Deletes a key's set or value if it has expired, so that the key can be reused. Ignores a set that is only on disk: it was
+    /// still alive when the caller asked what to load.
+    func deleteIfExpired(_ key: LeaderboardKey, into record: inout RecordBuilder) {
+        removeValueIfExpired(key, into: &record)
+        guard let number = shard.numbers[key], case .resident(let leaderboard)? = shard.leaderboards[number],
+            leaderboard.isExpired(at: record.time)
+        else { return }
+        shard.delete(SortedSet(leaderboard: leaderboard), into: &record)
+    }
+
+    /// Deletes whatever a key has. Precondition: it isn't a leaderboard with a definition.
+    package func remove(_ key: LeaderboardKey, into record: inout RecordBuilder) {
+        deleteIfExpired(key, into: &record)
+        if let set = shard.sortedSet(key, at: record.time) {
+            shard.delete(set, into: &record)
+        } else if value(key, at: record.time) != nil {
+            change(key, .remove, seed: 0, into: &record)
+        }
+    }
+
+    /// Replaces whatever a key has by a value.
+    ///
+    /// - Parameter making: what the recipe makes
+    package func store(
+        _ making: ValueChange, madeBy recipe: Recipe, in key: LeaderboardKey, seed: UInt64,
+        into record: inout RecordBuilder
+    ) {
+        let (staged, store) = (
+            key.hidden(.staged, 0), makeStore(of: key.project, seed: seed, into: &record)
+        )
+        shard.advanceTime(to: record.time)
+        apply(ValueOperation(store: store.number, id: staged.id, change: making))
+        shard.log(recipe, of: staged, in: store, &record)
+        remove(key, into: &record)
+        if value(staged, at: record.time) != nil { change(staged, .rename(to: key.id), seed: seed, into: &record) }
+    }
 }
 
 extension ValueChange {

@@ -35,13 +35,6 @@ extension Leaderboard {
 
     var openReviewCount: Int { reviewIndex?.openCount ?? 0 }
 
-    /// The rules have the lowest key. Levels and the keys of tickets don't count either.
-    var hasNotesBesideRules: Bool {
-        guard hasNotes, let key = members.notes.firstKey(from: ReviewNote.reviews) else { return false }
-        return !LevelID.isNote(key) && key != TicketNote.seedKey
-            || members.notes.firstKey(from: TicketNote.allUsed) != nil
-    }
-
     var reviewSummary: ReviewSummary? {
         reviewIndex.map {
             ReviewSummary(hasRules: $0.hasRules, hasReviews: members.notes.hasReviews, openCount: $0.openCount)

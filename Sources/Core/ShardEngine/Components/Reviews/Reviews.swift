@@ -17,31 +17,8 @@ package struct Reviews {
         nonmutating _modify { yield &shard.states.reviews }
     }
 
-    /// Nil if they were never set in the shard.
-    package func reviewRules(of key: LeaderboardKey, now: Timestamp) throws(Refusal) -> [ReviewRule]? {
-        let leaderboard = try shard.resident(key, at: max(now, shard.time))
-        return leaderboard.isPlainSet
-            ? leaderboard.adopted?.adoption?.rules ?? [] : leaderboard.members.notes.reviewRules
-    }
-
-    package func setReviewRules(_ rules: [ReviewRule], of key: LeaderboardKey, into record: inout RecordBuilder)
-        throws(Refusal)
-    {
-        if try reviewRules(of: key, now: record.time) == rules { return }
-        let leaderboard = try reviewable(key, at: record.time)
-        shard.carryOut(ReviewRulesOperation(leaderboard: leaderboard.number, rules: rules), into: &record)
-    }
-
-    /// Newest first.
-    package func reviews(of key: LeaderboardKey, _ filter: ReviewFilter, now: Timestamp) throws(Refusal)
-        -> [ScoreReview]
-    {
-        if shard.adoptions.moderation(of: key) != nil { return filter.page(of: shard.adoptions.reviews(ofSet: key)) }
-        return try shard.resident(key, at: max(now, shard.time)).members.notes.reviews(matching: filter)
-    }
-
     /// The leaderboards with rules or reviews, of one project or all, including those on disk. In no order.
-    package func reviewSummaries(of project: String?) -> [(key: LeaderboardKey, summary: ReviewSummary)] {
+    func summaries(of project: String?) -> [(key: LeaderboardKey, summary: ReviewSummary)] {
         var found: [(key: LeaderboardKey, summary: ReviewSummary)] = []
         for key in project.map({ Array(state.reviewed[$0] ?? []) }) ?? Array(state.reviewed.values.joined()) {
             let summary: ReviewSummary? =
@@ -52,16 +29,13 @@ package struct Reviews {
                 }
             if let summary { found.append((key, summary)) } else { state.reviewed[key.project]?.remove(key) }
         }
-        return found + shard.adoptions.setReviewSummaries(of: project)
+        return found
     }
 
     func decide(
         _ id: String, _ state: ScoreReview.State, _ decision: ScoreReview.Decision, in key: LeaderboardKey,
         into record: inout RecordBuilder
     ) throws(Refusal) -> ScoreReview? {
-        if shard.adoptions.moderation(of: key) != nil {
-            return try shard.adoptions.decideReview(id, state, decision, inSet: key, &record)
-        }
         let leaderboard = try reviewable(key, at: record.time)
         let members = leaderboard.members
         guard var review = members.notes.review(id) else { return nil }
@@ -115,7 +89,7 @@ package struct Reviews {
         if !key.kind.isInTrash { state.reviewed[key.project, default: []].insert(key) }
     }
 
-    private func reviewable(_ key: LeaderboardKey, at now: Timestamp) throws(Refusal) -> Leaderboard {
+    func reviewable(_ key: LeaderboardKey, at now: Timestamp) throws(Refusal) -> Leaderboard {
         let leaderboard = try shard.defined(key, at: now)
         if leaderboard.kind.isPart { throw .unknownLeaderboard }
         return leaderboard

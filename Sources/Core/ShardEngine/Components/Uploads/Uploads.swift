@@ -154,8 +154,7 @@ extension Uploads: ManifestTable {
     static let acceptedLine: UInt64 = 2
 
     /// Logs that a moved leaderboard's progress counts.
-    func accept(_ parcel: Parcel, into record: inout RecordBuilder) {
-        guard let prefix = parcel.movedUploadPrefix else { return }
+    func accept(movedPrefix prefix: String, into record: inout RecordBuilder) {
         apply(shard.log(UploadOperation(upload: prefix, line: Self.acceptedLine), into: &record))
     }
 

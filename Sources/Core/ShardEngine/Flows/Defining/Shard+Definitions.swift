@@ -6,7 +6,7 @@ extension Shard {
     package func create(
         _ key: LeaderboardKey, _ definition: LeaderboardDefinition, seed: UInt64, into record: inout RecordBuilder
     ) throws(Refusal) -> LeaderboardDescription {
-        keyspace.deleteIfExpired(key, into: &record)
+        values.deleteIfExpired(key, into: &record)
         if numbers[key] != nil { throw .leaderboardExists }
         try propose(.creation(key), into: &record)
         let problems = definition.problems()
@@ -14,14 +14,14 @@ extension Shard {
         try requireRoomForLeaderboard(in: key.project)
         try quotas.requireBudget(forLeaderboard: key)
         try quotas.requireNoExcess(in: key.project)
-        try reviews.reserveRoom(toTakeOver: key, &record)
+        try adoptions.reserveRoom(toTakeOver: key, &record)
         var definition = definition
         definition.version = 1
         definition.expiry.idleSince = 0
         definition.clockOffsetMilliseconds = 0
         apply(
             log(DefineOperation(leaderboard: nextNumber, key: key, seed: seed, definition: definition), into: &record))
-        reviews.takeOverCases(under: key, &record)
+        adoptions.takeOverCases(under: key, &record)
         return try resident(key, at: record.time).description
     }
 

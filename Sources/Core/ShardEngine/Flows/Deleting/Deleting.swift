@@ -104,10 +104,10 @@ package struct Deleting {
         guard let deleted = shard.trash.copies(of: key, deletedAt: deletedAt, at: record.time).last,
             let whole = shard.numbers[deleted.trashKey].map(shard.residentLeaderboard)
         else { throw .unknownLeaderboard }
-        shard.keyspace.deleteIfExpired(key, into: &record)
+        shard.values.deleteIfExpired(key, into: &record)
         try admitReturn(of: whole, deleted, replacing: nil, &record)
         bringBack(whole, deleted, &record)
-        shard.reviews.takeOverCases(under: key, &record)
+        shard.adoptions.takeOverCases(under: key, &record)
         return whole.description
     }
 
@@ -133,7 +133,7 @@ package struct Deleting {
             growth.storedBytes -= leaderboard.countedSize.storedBytes
         }
         try shard.account(of: deleted.key.project).require(growth)
-        if served == nil { try shard.reviews.reserveRoom(toTakeOver: deleted.key, &record) }
+        if served == nil { try shard.adoptions.reserveRoom(toTakeOver: deleted.key, &record) }
         try noteUndeletion(of: deleted.key, into: &record)
     }
 

@@ -38,3 +38,12 @@ extension Shard {
         return new
     }
 }
+
+extension Leaderboard {
+    /// The rules have the lowest key. Levels and the keys of tickets don't count either.
+    fileprivate var hasNotesBesideRules: Bool {
+        guard hasNotes, let key = members.notes.firstKey(from: ReviewNote.reviews) else { return false }
+        return !LevelID.isNote(key) && key != TicketNote.seedKey
+            || members.notes.firstKey(from: TicketNote.allUsed) != nil
+    }
+}

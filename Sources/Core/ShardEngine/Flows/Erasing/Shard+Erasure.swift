@@ -64,5 +64,6 @@ extension Shard {
         broadcast(.projectErasure(erasure), into: &record)
         write(.erase, project, user, isTold, into: &record)
         for change in erasure.afterwards { change(&record) }
+        if erasure.renewsBan { changeBan(to: true, project: project, user: user, isTold: false, into: &record) }
     }
 }

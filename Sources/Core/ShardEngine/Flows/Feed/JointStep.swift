@@ -46,7 +46,9 @@ package struct JointStepFinder: Sendable {
 
     /// - Parameter leaderboards: of the checkpoint that the records follow
     package init(after leaderboards: [StoredLeaderboard]) {
-        for stored in leaderboards { leaving[stored.number] = Self.number(in: stored.key.id, .leaving) }
+        for stored in leaderboards {
+            leaving[stored.number] = CrossShardTransactions.number(in: stored.key.id, .leaving)
+        }
     }
 
     /// The steps since the last call.
@@ -67,28 +69,29 @@ package struct JointStepFinder: Sendable {
     mutating func read(_ operation: ValueOperation) {
         let id = operation.id
         switch operation.change {
-        case .setString: if let crossing = Self.number(in: id, .intent) { add(.crossing(crossing), -1) }
+        case .setString:
+            if let crossing = CrossShardTransactions.number(in: id, .intent) { add(.crossing(crossing), -1) }
         case .putFields(_, let fields):
-            guard let crossing = Self.number(in: id, .footprint) else { return }
+            guard let crossing = CrossShardTransactions.number(in: id, .footprint) else { return }
             for field in fields { addFootprint(ValueNote.number(in: field.name), of: crossing) }
         case .remove:
-            if let crossing = Self.number(in: id, .intent) { add(.crossing(crossing), .max - 1) }
-            if let crossing = Self.number(in: id, .footprint),
+            if let crossing = CrossShardTransactions.number(in: id, .intent) { add(.crossing(crossing), .max - 1) }
+            if let crossing = CrossShardTransactions.number(in: id, .footprint),
                 steps.last != JointStep(subject: .crossing(crossing), phase: .max)
             {
                 add(.crossing(crossing), .max)
             }
-            if let number = Self.number(in: id, .leaving) { add(.rename(number), 2) }
+            if let number = CrossShardTransactions.number(in: id, .leaving) { add(.rename(number), 2) }
         case .rename(let new):
-            if let number = Self.number(in: new, .leaving) { add(.rename(number), 0) }
-            if let number = Self.number(in: id, .leaving) { add(.rename(number), 2) }
+            if let number = CrossShardTransactions.number(in: new, .leaving) { add(.rename(number), 0) }
+            if let number = CrossShardTransactions.number(in: id, .leaving) { add(.rename(number), 2) }
         case .patch, .removeFields, .setDeadline: break
         }
     }
 
     mutating func read(_ operation: RenameOperation) {
         readDeletion(of: operation.leaderboard)
-        guard let number = Self.number(in: operation.id, .leaving) else { return }
+        guard let number = CrossShardTransactions.number(in: operation.id, .leaving) else { return }
         leaving[operation.newNumber] = number
         add(.rename(number), 0)
     }
@@ -118,12 +121,5 @@ package struct JointStepFinder: Sendable {
 
     private mutating func add(_ subject: JointStep.Subject, _ phase: Int) {
         steps.append(JointStep(subject: subject, phase: phase))
-    }
-
-    /// Nil unless the id is that of a hidden key with this purpose.
-    static func number(in id: String, _ purpose: LeaderboardKey.Purpose) -> UInt64? {
-        guard LeaderboardKey(project: "", id: id).purpose == purpose else { return nil }
-        let digits = id.utf8.dropLast(LeaderboardKey.valueStoreID.utf8.count).suffix(16)
-        return UInt64(String(decoding: digits, as: UTF8.self), radix: 16)
     }
 }

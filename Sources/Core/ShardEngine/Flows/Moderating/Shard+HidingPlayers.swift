@@ -73,14 +73,4 @@ extension Shard {
         return Array(
             names.lazy.filter { other in name.map { $0.lexicographicallyPrecedes(other) } ?? true }.prefix(limit))
     }
-
-    /// Returns the review afterwards, or nil if there is none with the id. Settles the results that waited for it.
-    package func decideReview(
-        _ id: String, _ state: ScoreReview.State, _ decision: ScoreReview.Decision, in key: LeaderboardKey,
-        into record: inout RecordBuilder
-    ) throws(Refusal) -> ScoreReview? {
-        guard let review = try reviews.decide(id, state, decision, in: key, into: &record) else { return nil }
-        if let leaderboard = inMemory(key) { results.settleResults(of: leaderboard, into: &record) }
-        return review
-    }
 }

@@ -57,7 +57,9 @@ extension Shard {
                 return try apply($0, loader.load, loader.pieces(of:), loader.read(_:))
             }
         } catch { throw MoveOutOfTurn() }
-        if let parcel = preparation.unpacked?.parcel, !isRepeated(parcel) { uploads.accept(parcel, into: &record) }
+        if let parcel = preparation.unpacked?.parcel, !isRepeated(parcel) {
+            if let prefix = parcel.movedUploadPrefix { uploads.accept(movedPrefix: prefix, into: &record) }
+        }
         begin(.move, in: &record)
         operation.write(to: &record.writer)
         record.writer.writeRun(relayed ?? apply(operation, preparation))
@@ -184,7 +186,7 @@ extension Shard {
         untoldMove = recordInTheMaking
         switch operation {
         case .divide(let division):
-            for store in values.storesSorted(by: operation).map(residentLeaderboard) {
+            for store in storesSorted(by: operation).map(residentLeaderboard) {
                 values.sortOut(store, in: division.inForce)
                 changed(store)
             }
@@ -274,6 +276,14 @@ extension Shard {
     package func missing(for operation: MoveOperation) -> [MissingPiece] {
         guard hasStored else { return [] }
         let relayed = (try? relay(in: operation)).map { Set($0.named.keys).union($0.fingerprints.keys).sorted() }
-        return (relayed ?? values.storesSorted(by: operation)).compactMap(missing(numbered:))
+        return (relayed ?? storesSorted(by: operation)).compactMap(missing(numbered:))
+    }
+
+    /// The numbers of the value stores that an operation takes values from.
+    func storesSorted(by operation: MoveOperation) -> [UInt32] {
+        guard case .divide(let division) = operation, !division.start.isSeparating,
+            division.stage == .divided || division.stage == .opened && moves.isRelayed
+        else { return [] }
+        return leaderboards.filter { $0.value.key.isSpreadValueStore }.keys.sorted()
     }
 }

@@ -44,14 +44,10 @@ extension Shard {
             view.show(user)
             range = max(0, index - radius)..<min(view.total, index + radius + 1)
         }
-        (page.offset, page.total) = (range.lowerBound, view.total)
-        (page.season, page.nextReset) = (view.season?.id, view.season?.end)
-        page.columns = leaderboard.form.columnNames
-        let hasTestClock = leaderboard.form.definition.clockOffsetMilliseconds != 0
-        page.isOverByTestClock = hasTestClock ? isOverByTestClock(view.season, of: key, now: now) : nil
+        page.offset = range.lowerBound
+        describe(view, of: leaderboard, in: &page, now: now)
         view.fill(&page.entries, range, metadata: metadata)
-        guard let column = view.standingsColumn else { return leaderboard.addDisplay(to: &page.entries) }
-        page.columns = [column, "levels"]
+        if view.standingsColumn == nil { leaderboard.addDisplay(to: &page.entries) }
     }
 
     /// The entries of some users; nil for users without one, and for hidden ones.

@@ -126,7 +126,7 @@ extension Shard {
             guard drafts.apply(operation) else { throw ReplayError.outcomeDiffers("exchange with another leaderboard") }
         case .move:
             let operation = try MoveOperation(from: &reader)
-            for number in values.storesSorted(by: operation) { try require(number, load) }
+            for number in storesSorted(by: operation) { try require(number, load) }
             try replayMove(operation, from: &reader, load, list, read)
         case .restore:
             let operation = try RestoreOperation(from: &reader)

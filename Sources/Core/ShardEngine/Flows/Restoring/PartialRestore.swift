@@ -93,7 +93,7 @@ package struct PartialRestore {
         try shard.requireRoomForLeaderboard(in: batch.keys[0].project)
         let present = survey(batch, at: record.time)
         guard present.isComplete, present.fingerprint == commit.fingerprint else { return .newCommitments }
-        if batch.isDefined { try shard.reviews.reserveRoom(toTakeOver: batch.keys[0], &record) }
+        if batch.isDefined { try shard.adoptions.reserveRoom(toTakeOver: batch.keys[0], &record) }
         var operation = RestoreOperation(label: commit.label)
         let sets = Set(parcel.boards.leaderboards.filter(\.isPlainSet).map(\.key))
         let keys = batch.keys.filter { key in
@@ -125,7 +125,7 @@ package struct PartialRestore {
         log(operation, parcel, into: &record)
         for hiding in inherited { shard.adoptions.carryOut(hiding, into: &record) }
         if operation.announced != 0 {
-            shard.reviews.takeOverCases(under: batch.keys[0], &record)
+            shard.adoptions.takeOverCases(under: batch.keys[0], &record)
             shard.tombstones.markReplacedCopies(of: batch.keys[0], into: &record)
             shard.trash.noteAbsence(since: batch.moment, of: shard.residentLeaderboard(operation.announced), &record)
         }

@@ -75,7 +75,7 @@ package struct RestoreSource {
     package var intents: [UInt64: [UInt8]] {
         var intents: [UInt64: [UInt8]] = [:]
         for key in allKeys {
-            if let number = JointStepFinder.number(in: key.id, .intent) {
+            if let number = CrossShardTransactions.number(in: key.id, .intent) {
                 intents[number] = shard.transactions.commands(ofIntent: key)
             }
         }

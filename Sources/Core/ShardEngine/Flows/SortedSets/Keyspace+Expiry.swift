@@ -12,16 +12,6 @@ extension Keyspace {
             shard.log(DeadlineOperation(leaderboard: set.leaderboard.number, deadline: deadline), into: &record))
     }
 
-    /// Deletes a key's set or value if it has expired, so that the key can be reused. Ignores a set that is only on disk: it was
-    /// still alive when the caller asked what to load.
-    func deleteIfExpired(_ key: LeaderboardKey, into record: inout RecordBuilder) {
-        shard.values.removeValueIfExpired(key, into: &record)
-        guard let number = shard.numbers[key], case .resident(let leaderboard)? = shard.leaderboards[number],
-            leaderboard.isExpired(at: record.time)
-        else { return }
-        shard.delete(SortedSet(leaderboard: leaderboard), into: &record)
-    }
-
     /// Removes a few. Returns how many.
     func removeExpiredValues(from store: Leaderboard, into record: inout RecordBuilder) -> Int {
         var ids: [String] = []

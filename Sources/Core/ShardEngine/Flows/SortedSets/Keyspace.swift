@@ -12,7 +12,7 @@ package struct Keyspace {
     ///
     /// Precondition: they differ, and neither is a leaderboard with a definition.
     package func rename(_ key: LeaderboardKey, to new: LeaderboardKey, seed: UInt64, into record: inout RecordBuilder) {
-        remove(new, into: &record)
+        shard.values.remove(new, into: &record)
         if let set = shard.sortedSet(key, at: record.time) {
             for changed in [key, new] { shard.adoptions.watchLeader(of: changed, at: record.time) }
             let operation = RenameOperation(
@@ -22,16 +22,6 @@ package struct Keyspace {
             shard.adoptions.announce(.created, of: new, &record)
         } else if shard.values.value(key, at: record.time) != nil {
             shard.values.change(key, .rename(to: new.id), seed: seed, into: &record)
-        }
-    }
-
-    /// Deletes whatever a key has. Precondition: it isn't a leaderboard with a definition.
-    package func remove(_ key: LeaderboardKey, into record: inout RecordBuilder) {
-        deleteIfExpired(key, into: &record)
-        if let set = shard.sortedSet(key, at: record.time) {
-            shard.delete(set, into: &record)
-        } else if shard.values.value(key, at: record.time) != nil {
-            shard.values.change(key, .remove, seed: 0, into: &record)
         }
     }
 
@@ -46,23 +36,7 @@ package struct Keyspace {
         let staged = key.hidden(.staged, 0)
         let set = shard.define(staged, .plainSet, seed: seed, into: &record)
         fill(set, with: members)
-        log(recipe, of: staged, in: set, &record)
-        rename(staged, to: key, seed: seed, into: &record)
-    }
-
-    /// Replaces whatever a key has by a value.
-    ///
-    /// - Parameter making: what the recipe makes
-    package func store(
-        _ making: ValueChange, madeBy recipe: Recipe, in key: LeaderboardKey, seed: UInt64,
-        into record: inout RecordBuilder
-    ) {
-        let (staged, store) = (
-            key.hidden(.staged, 0), shard.values.makeStore(of: key.project, seed: seed, into: &record)
-        )
-        shard.advanceTime(to: record.time)
-        shard.values.apply(ValueOperation(store: store.number, id: staged.id, change: making))
-        log(recipe, of: staged, in: store, &record)
+        shard.log(recipe, of: staged, in: set, &record)
         rename(staged, to: key, seed: seed, into: &record)
     }
 
@@ -82,12 +56,6 @@ package struct Keyspace {
         if let set = shard.sortedSet(key, at: now) { return .sortedSet(set) }
         guard let value = shard.values.value(key, at: now) else { return .nothing }
         return value.kind == .set ? .set(value) : nil
-    }
-
-    private func log(_ recipe: Recipe, of key: LeaderboardKey, in target: Leaderboard, _ record: inout RecordBuilder) {
-        let operation = DeriveOperation(
-            leaderboard: target.number, id: key.id, recipe: recipe, content: target.plainContent)
-        shard.log(operation, into: &record)
     }
 
     private func fill(_ set: Leaderboard, with members: [ScoredMember]) {
@@ -165,11 +133,6 @@ package struct Keyspace {
         }
         return set.count == operation.countLeft
     }
-}
-
-extension Leaderboard {
-    /// Of a plain set or a value store.
-    var plainContent: ContentHash { kind.holdsValues ? members.notes.content : allTime.content }
 }
 
 extension Shard {

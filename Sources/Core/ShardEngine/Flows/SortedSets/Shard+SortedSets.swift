@@ -91,7 +91,7 @@ extension Shard {
     private func makeSortedSet(
         _ key: LeaderboardKey, seed: UInt64, into record: inout RecordBuilder
     ) throws(Refusal) -> SortedSet {
-        keyspace.deleteIfExpired(key, into: &record)
+        values.deleteIfExpired(key, into: &record)
         // The key belongs to a part, which `sortedSet` hides.
         if numbers[key] != nil { throw .leaderboardExists }
         try requireRoomForLeaderboard(in: key.project)

@@ -33,6 +33,7 @@ protocol EntryHooks {
     static func derivedScore(of slot: UInt32, in board: Board) -> Score?
     /// The same for `Board.compareFurther`.
     static func derivedOrder(_ left: UInt32, _ right: UInt32, in board: Board) -> Int?
+    static func derivedKey(of slot: UInt32, in board: Board) -> AnyHashable?
     /// Adds what components know to a row of a page.
     static func complete(_ entry: inout Entry, at slot: UInt32, of board: Board)
 

@@ -74,6 +74,8 @@ final class ProjectErasure {
     let user: [UInt8]
     let project: String
     let isByPlayer: Bool
+    /// Whether the player is banned again afterwards.
+    var renewsBan = false
     /// They follow the erasure's operation, and must not capture this object.
     var afterwards: [DeferredChange] = []
 

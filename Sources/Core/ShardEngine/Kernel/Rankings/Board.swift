@@ -104,6 +104,9 @@ final class Board {
     func updateTime(of slot: UInt32) -> Timestamp? {
         rules.keepsTimes ? Timestamp(milliseconds: updatedAt[Int(slot)]) : nil
     }
+    /// Nil unless a component computes the scores. Then it is equal for the entries that share a rank.
+    func derivedKey(of slot: UInt32) -> AnyHashable? { Components.derivedKey(of: slot, in: self) }
+
     func metadata(of slot: UInt32) -> [UInt8]? { metadata[slot] }
     func rank(of slot: UInt32) -> Rank { ranking.rank(of: slot, in: self) }
     /// Number of entries that others see.

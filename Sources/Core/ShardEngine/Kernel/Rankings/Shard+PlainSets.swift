@@ -77,4 +77,15 @@ extension Shard {
         deadlines[operation.leaderboard] = operation.deadline
         changed(leaderboard)
     }
+
+    func log(_ recipe: Recipe, of key: LeaderboardKey, in target: Leaderboard, _ record: inout RecordBuilder) {
+        let operation = DeriveOperation(
+            leaderboard: target.number, id: key.id, recipe: recipe, content: target.plainContent)
+        log(operation, into: &record)
+    }
+}
+
+extension Leaderboard {
+    /// Of a plain set or a value store.
+    var plainContent: ContentHash { kind.holdsValues ? members.notes.content : allTime.content }
 }

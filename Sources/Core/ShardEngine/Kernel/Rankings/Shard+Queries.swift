@@ -64,6 +64,19 @@ extension Shard {
         }
         return end <= own
     }
+
+    /// Sets what a page says about its whole ranking.
+    @inline(__always)
+    func describe(_ view: BoardView, of leaderboard: Leaderboard, in page: inout Page, now: Timestamp) {
+        (page.total, page.season, page.nextReset) = (view.total, view.season?.id, view.season?.end)
+        if let column = view.standingsColumn {
+            page.columns = [column, "levels"]
+        } else {
+            page.columns = leaderboard.form.columnNames
+        }
+        let hasTestClock = leaderboard.form.definition.clockOffsetMilliseconds != 0
+        page.isOverByTestClock = hasTestClock ? isOverByTestClock(view.season, of: leaderboard.key, now: now) : nil
+    }
 }
 
 /// The ranking for a query: a whole board, or one dimension value of it. Empty if there is no board yet.

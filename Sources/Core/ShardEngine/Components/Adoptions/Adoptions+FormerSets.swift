@@ -2,10 +2,10 @@ import Leaderboards
 import ShardModel
 
 // A leaderboard that gets the key of a sorted set takes over the key's bans and reviews.
-extension Reviews {
+extension Adoptions {
     /// Call it before the leaderboard arrives.
     func reserveRoom(toTakeOver key: LeaderboardKey, _ record: inout RecordBuilder) throws(Refusal) {
-        let players = shard.adoptions.playerCases(under: key)
+        let players = playerCases(under: key)
         if players.isEmpty { return }
         var count = shard.settings.records.scoreByteCountMax
         for player in players {
@@ -23,10 +23,11 @@ extension Reviews {
     /// The key keeps its bans too, in case the leaderboard is deleted.
     func takeOverCases(under key: LeaderboardKey, _ record: inout RecordBuilder) {
         guard let leaderboard = shard.inMemory(key), !leaderboard.isPlainSet else { return }
-        for player in shard.adoptions.playerCases(under: key) {
-            for review in player.reviews { log(.store, review, in: leaderboard, &record) }
-            updateHiding(of: player.user, isBanned: player.isBanned ? true : nil, in: leaderboard, &record)
-            if player != player.onlyBan { shard.adoptions.carryOut(.moderate(key, player.onlyBan), into: &record) }
+        for player in playerCases(under: key) {
+            for review in player.reviews { shard.reviews.log(.store, review, in: leaderboard, &record) }
+            shard.reviews.updateHiding(
+                of: player.user, isBanned: player.isBanned ? true : nil, in: leaderboard, &record)
+            if player != player.onlyBan { carryOut(.moderate(key, player.onlyBan), into: &record) }
         }
     }
 }

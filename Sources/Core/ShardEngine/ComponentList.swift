@@ -6,7 +6,8 @@ enum Components: ComponentList {
     /// before that drops a draft.
     static let all: [any ShardComponent.Type] = [
         RedisValues.self, CrossShardTransactions.self, IdempotencyKeys.self, Uploads.self, Adoptions.self, Bans.self,
-        Levels.self, Tournaments.self, Strikes.self, OverallStandings.self, Results.self, Groups.self, Reviews.self,
+        Levels.self, Tournaments.self, Strikes.self, OverallStandings.self, Results.self, Claims.self, Groups.self,
+        Reviews.self,
         Attachments.self, AtomicSubmissions.self, Drafts.self, Exports.self, Profiles.self, PlayerAccounts.self,
         Tombstones.self, ErasureLog.self, Trash.self, DimensionValues.self, ErasureFences.self, LargeSnapshots.self,
         Follows.self, Circles.self, Inboxes.self, VerifiedRuns.self, RunTickets.self,

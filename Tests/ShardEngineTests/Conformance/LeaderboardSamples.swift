@@ -143,7 +143,7 @@ struct UploadSample: StateSample {
 }
 
 /// A claimed prize of a closed season.
-struct ResultSample: StateSample {
+struct ClaimSample: StateSample {
     private var ended: BoardSelector { BoardSelector(window: "day", season: BoardSelector.previousSeason) }
 
     var contract: Contract {
@@ -158,7 +158,7 @@ struct ResultSample: StateSample {
         }
         for user in TestProject.players {
             try project.change(project.board) {
-                try $0.results.claim(project.board, ended, for: user, requestKey: nil, into: &$1)
+                try $0.paying.claim(project.board, ended, for: user, requestKey: nil, into: &$1)
             }
         }
     }

@@ -9,7 +9,7 @@ struct LevelRewardSample: StateSample {
         BoardSelector(window: "day", season: "2026-10-24", dimension: "car", value: "red")
     }
 
-    var contract: Contract { ResultSample().contract }
+    var contract: Contract { ClaimSample().contract }
 
     func fill(_ project: TestProject) throws {
         try project.replaceBoard {
@@ -24,7 +24,7 @@ struct LevelRewardSample: StateSample {
         }
         for user in TestProject.players {
             try project.change(project.board) {
-                try $0.results.claim(project.board, ended, for: user, requestKey: nil, into: &$1)
+                try $0.paying.claim(project.board, ended, for: user, requestKey: nil, into: &$1)
             }
         }
     }

@@ -23,6 +23,10 @@ extension Bans: SampledComponent {
     static var samples: [any StateSample] { [LeaderboardBanSample(), ProjectBanSample()] }
 }
 
+extension Claims: SampledComponent {
+    static var samples: [any StateSample] { [ClaimSample()] }
+}
+
 extension CrossShardTransactions: SampledComponent {
     static var samples: [any StateSample] { [CrossShardTransactionSample()] }
 }
@@ -70,7 +74,7 @@ extension RedisValues: SampledComponent {
 }
 
 extension Results: SampledComponent {
-    static var samples: [any StateSample] { [ResultSample(), LevelRewardSample()] }
+    static var samples: [any StateSample] { [LevelRewardSample()] }
 }
 
 extension Reviews: SampledComponent {

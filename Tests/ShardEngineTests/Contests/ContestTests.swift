@@ -32,7 +32,7 @@ struct ContestTests {
         let board = BoardSelector(window: "day", season: BoardSelector.previousSeason)
         _ = try? harness.top(board)
         return harness.command { shard, record throws(Refusal) in
-            try shard.results.claim(Self.key, board, for: user, requestKey: nil, into: &record)
+            try shard.paying.claim(Self.key, board, for: user, requestKey: nil, into: &record)
         }.refusal == nil
     }
 

@@ -113,7 +113,7 @@ struct RunResultTests {
         try harness.load(harness.shard.missing(for: key, board, now: harness.now))
         return try harness.command { shard, record throws(Refusal) in
             do throws(Refusal) {
-                _ = try shard.results.claim(key, board, for: Array(user.utf8), requestKey: nil, into: &record)
+                _ = try shard.paying.claim(key, board, for: Array(user.utf8), requestKey: nil, into: &record)
             } catch {
                 guard record.isPutOff else { throw error }
             }

@@ -80,7 +80,7 @@ package struct ClaimUpgradeRequest: LeaderboardChange, Hashable, FieldCoded {
     package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] { claim.missing(in: shard, at: now) }
 
     package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> Answer {
-        let (upgrade, isNew) = try shard.results.upgradeClaim(
+        let (upgrade, isNew) = try shard.paying.upgradeClaim(
             key, claim.board, for: claim.user, requestKey: claim.requestKey, into: &record)
         return Answer(value: upgrade, isNew: isNew)
     }

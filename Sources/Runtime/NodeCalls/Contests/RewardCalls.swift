@@ -53,7 +53,7 @@ package struct ClaimRequest: LeaderboardChange, Hashable, FieldCoded {
     }
 
     package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> RewardPage {
-        try shard.results.claim(key, board, for: user, requestKey: requestKey, into: &record)
+        try shard.paying.claim(key, board, for: user, requestKey: requestKey, into: &record)
     }
 
     package static let layout = Layout(

@@ -101,23 +101,6 @@ extension Reconciliation {
         }
     }
 
-    /// Returns the players whose claims are new.
-    private func copyClaims(of slot: Leaderboard.SeasonSlot, from copy: Copy, _ record: inout RecordBuilder)
-        -> [RewardScope: [[UInt8]]]
-    {
-        var players: [RewardScope: [[UInt8]]] = [:]
-        for prefix in slot.note.claimPrefixes {
-            copy.notes?.forEachNote(withPrefix: prefix) { key, value in
-                let operation = NoteOperation(leaderboard: whole.number, key: Array(key), value: Array(value))
-                guard whole.members.notes[operation.key] != operation.value else { return }
-                shard.carryOut(operation, into: &record)
-                guard let player = Note.player(inKey: key).map({ Array($0) }) else { return }
-                players[slot.note.scope(inKey: key, of: player), default: []].append(player)
-            }
-        }
-        return players
-    }
-
     /// False if somebody else could now claim a place that one of these players was paid for.
     private func holdTheirPlaces(_ players: [[UInt8]], in scope: RewardScope, seasonAt index: Int, as copy: Copy)
         -> Bool

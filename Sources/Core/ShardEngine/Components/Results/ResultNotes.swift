@@ -123,22 +123,7 @@ extension SeasonNote {
     var identity: [UInt8] { NoteKey<Never>(in: prefix, "Y").bytes }
     /// The rewards as they were when the season was sealed.
     var rewards: NoteKey<[Reward]> { NoteKey(in: prefix, "r") }
-    /// The key for the leaderboard's own ranking is the prefix of all the player's claims.
-    func claim(of user: [UInt8], in scope: RewardScope = .leaderboard) -> NoteKey<Claim> { key("c", user, scope) }
-    func upgrades(of user: [UInt8], in scope: RewardScope = .leaderboard) -> NoteKey<[ClaimUpgrade]> {
-        key("I", user, scope)
-    }
     var result: NoteKey<StoredResult> { NoteKey(in: prefix, "F") }
     /// Missing if the leaderboard had never had a review when the season closed.
     var closing: NoteKey<Milestone> { NoteKey(in: prefix, "G") }
-
-    /// The ranking that the key of a player's claim or upgrades names.
-    func scope(inKey key: UnsafeRawBufferPointer, of user: [UInt8]) -> RewardScope {
-        var reader = ByteReader(UnsafeRawBufferPointer(rebasing: key.dropFirst(claim(of: user).bytes.count)))
-        return (try? RewardScope.decode(reader.readArray())) ?? .leaderboard
-    }
-
-    private func key<Value>(_ letter: Unicode.Scalar, _ user: [UInt8], _ scope: RewardScope) -> NoteKey<Value> {
-        scope == .leaderboard ? NoteKey(in: prefix, letter, user) : NoteKey(in: prefix, letter, user, scope.encoded)
-    }
 }

@@ -1,4 +1,3 @@
-import Leaderboards
 import ShardModel
 
 /// Operation 44, settles a season's result.
@@ -31,40 +30,4 @@ struct SettleLevelOperation: SimpleOperation, FieldCoded {
 
     static let layout = Layout(Self.init, .fixed(\.leaderboard), .text(\.identity), .value(\.settled))
         .then(.value(\.settled.scope))
-}
-
-/// Operation 45, upgrades a claim.
-struct UpgradeOperation: SimpleOperation, FieldCoded {
-    var tag: OperationTag { .upgradeClaim }
-
-    let leaderboard: UInt32
-    let season: String
-    let user: [UInt8]
-    let upgrade: ClaimUpgrade
-
-    func apply(to leaderboard: Leaderboard) {
-        let reward = upgrade.claim.reward
-        let key = SeasonNote(window: reward.window, season: season).upgrades(of: user, in: reward.scope)
-        let upgrades = (leaderboard[key] ?? []) + [upgrade]
-        leaderboard.changeNotes { $0[key.bytes] = upgrades.encoded }
-    }
-
-    static let layout = Layout(Self.init, .fixed(\.leaderboard), .text(\.season), .bytes(\.user), .value(\.upgrade))
-}
-
-/// Operation 29, a reward is claimed.
-struct ClaimOperation: SimpleOperation, FieldCoded {
-    var tag: OperationTag { .claim }
-
-    let leaderboard: UInt32
-    let season: String
-    let user: [UInt8]
-    let claim: Claim
-
-    func apply(to leaderboard: Leaderboard) {
-        let key = SeasonNote(window: claim.reward.window, season: season).claim(of: user, in: claim.reward.scope)
-        leaderboard.changeNotes { $0[key.bytes] = claim.encoded }
-    }
-
-    static let layout = Layout(Self.init, .fixed(\.leaderboard), .text(\.season), .bytes(\.user), .value(\.claim))
 }

@@ -46,7 +46,7 @@ extension Results {
         let recent = whole.form.windowNames.flatMap { whole.closedCells(of: $0).suffix(Self.claimableSeasonCountMax) }
         let slots = recent.map { whole.seasonSlots.cells[$0] }.filter { slot in
             if let board = slot.board, board.slot(of: member) == nil { return false }
-            guard whole[slot.note.claim(of: user, in: scope)] == nil,
+            guard whole.firstClaim(of: user, in: slot, scope) == nil,
                 whole.rewards(of: slot).contains(where: { $0.applies(to: scope) }),
                 let index = whole.index(ofSeason: slot.season.id, window: slot.window)
             else { return false }

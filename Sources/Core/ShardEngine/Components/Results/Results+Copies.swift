@@ -57,24 +57,11 @@ extension Leaderboard {
 
     func paidSeason(_ slot: SeasonSlot) -> Commitments.PaidSeason? {
         guard slot.isClosed, let rewards = members.notes[slot.note.rewards.bytes] else { return nil }
-        var sum: UInt64 = 0
-        for prefix in slot.note.claimPrefixes {
-            members.notes.forEachNote(withPrefix: prefix) { key, value in
-                var hasher = ContentHasher(seed: checksum(ofBuffer: key))
-                hasher.combine(checksum(ofBuffer: value))
-                sum &+= hasher.finalize().low
-            }
-        }
         return Commitments.PaidSeason(
             name: slot.name, end: slot.season.end ?? .never, content: slot.content,
-            rewardsChecksum: checksum(of: rewards), claimsChecksum: sum,
+            rewardsChecksum: checksum(of: rewards), claimsChecksum: claimsChecksum(of: slot),
             encodedResult: members.notes[slot.note.result.bytes])
     }
-}
-
-extension SeasonNote {
-    /// The prefixes of all claims and of all upgrades.
-    var claimPrefixes: [[UInt8]] { [claim(of: []).bytes, upgrades(of: []).bytes].map { Array($0.dropLast()) } }
 }
 
 extension Commitments.PaidSeason {

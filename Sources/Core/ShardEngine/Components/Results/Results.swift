@@ -185,8 +185,8 @@ extension Results: ShardComponent {
     static var storage: [ComponentStorage] {
         [
             .notes([
-                "F": StoredResult.self, "G": Milestone.self, "H": ErasedMember.self, "I": [ClaimUpgrade].self,
-                "J": ReviewWait.self, "c": Claim.self, "r": [Reward].self, "V": nil, "Y": nil, "Z": nil,
+                "F": StoredResult.self, "G": Milestone.self, "H": ErasedMember.self,
+                "J": ReviewWait.self, "r": [Reward].self, "V": nil, "Y": nil, "Z": nil,
                 "\u{B9}": LevelPass.self,
             ])
         ]
@@ -203,12 +203,7 @@ extension Results: ShardComponent {
                 restore.afterErasures.append { restore.carryClaims(of: payout, &$0) }
             }
         case .erasure(let erasure), .selfErasure(let erasure):
-            let (leaderboard, user) = (erasure.leaderboard, erasure.user)
             keepPlaces(in: erasure)
-            for slot in leaderboard.seasons where leaderboard.hasNotes {
-                erasure.removeNotes(slot.note.claim(of: user).bytes)
-                erasure.removeNotes(slot.note.upgrades(of: user).bytes)
-            }
         // The trash reserves room for `seasonMarks`, and logs them.
         case .deletion: break
         case .creation, .redefinition, .reranking, .undeletion, .projectErasure, .purge, .rewrite, .levelClear: break
@@ -225,13 +220,7 @@ extension Results: ShardComponent {
         return prize.winner.map { leaderboard.holdsClaim(of: $0, in: slot) } == true ? .held : []
     }
 
-    func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {
-        for slot in leaderboard.seasons where leaderboard.hasNotes {
-            for bytes in leaderboard.members.notes.values(withPrefix: slot.note.claim(of: user).bytes) {
-                data.claims += leaderboard.history(of: Note.value(validated: bytes), by: user, season: slot.season.id)
-            }
-        }
-    }
+    func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {}
 }
 
 extension Shard {

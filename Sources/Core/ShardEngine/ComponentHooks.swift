@@ -73,10 +73,14 @@ extension Components: LeaderboardHooks {
         leaderboard.draft?.abandonFill()
         leaderboard.awake?.allTime.dropOverlay()
         leaderboard.awake?.members.dropRunCheck()
+        leaderboard.awake?.members.restartRelease()
         leaderboard.awake?.members.dropLevelIndexes()
     }
 
-    static func recheck(_ leaderboard: Leaderboard) { leaderboard.recheckRuns() }
+    static func recheck(_ leaderboard: Leaderboard) {
+        leaderboard.recheckRuns()
+        leaderboard.recheckResults()
+    }
 
     static func didChangeNote(_ key: [UInt8], of leaderboard: Leaderboard) {
         leaderboard.notePromiseChange(key)
@@ -186,7 +190,8 @@ extension Components: ShardHooks {
     static func willDrop(
         _ slot: Leaderboard.SeasonSlot, of leaderboard: Leaderboard, in shard: Shard, into record: inout RecordBuilder
     ) {
-        shard.results.noteDropping(of: slot, in: leaderboard, into: &record)
+        guard leaderboard.hasResult(slot) else { return }
+        shard.keptPlaces.noteDropped(until: slot.season.end ?? .never, of: slot.window, in: leaderboard, &record)
     }
 
     static func didClose(

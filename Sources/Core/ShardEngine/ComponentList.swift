@@ -6,7 +6,8 @@ enum Components: ComponentList {
     /// before that drops a draft.
     static let all: [any ShardComponent.Type] = [
         RedisValues.self, CrossShardTransactions.self, IdempotencyKeys.self, Uploads.self, Adoptions.self, Bans.self,
-        Levels.self, Tournaments.self, Strikes.self, OverallStandings.self, Results.self, Claims.self, Groups.self,
+        Levels.self, Tournaments.self, Strikes.self, OverallStandings.self, KeptPlaces.self, Results.self, Claims.self,
+        Groups.self,
         Reviews.self,
         Attachments.self, AtomicSubmissions.self, Drafts.self, Exports.self, Profiles.self, PlayerAccounts.self,
         Tombstones.self, ErasureLog.self, Trash.self, DimensionValues.self, ErasureFences.self, LargeSnapshots.self,
@@ -21,7 +22,7 @@ enum Components: ComponentList {
     private static let workOfDirectories: [any TimedWork.Type] = [MarkExpiry.self, LinkRetirement.self]
     /// Runs come before a closing, which may wait for them. What removes entries follows it, so that they stay in the season.
     private static let workOfRankings: [any TimedWork.Type] = [
-        DraftExpiry.self, OverdueSearch.self, ReviewedResults.self, RunExpiry.self, RunChecks.self,
+        DraftExpiry.self, OverdueSearch.self, ReviewedResults.self, RunExpiry.self, ResultRelease.self, RunChecks.self,
         SeasonClosing.self, LevelPasses.self, TicketExpiry.self, LevelClearing.self, EntryExpiry.self,
         SeasonCleanup.self,
     ]

@@ -52,6 +52,7 @@ struct MemberStates: ~Copyable {
     var reviewIndex: ReviewIndex?
     /// Nil unless this node has checked unverified entries.
     var runCheck: RunCheck?
+    var release = ResultRelease.Progress()
     /// Nil unless an entry has had an attachment.
     var attachments: AttachmentStore?
     var levelIndexes: [LevelIndex] = []

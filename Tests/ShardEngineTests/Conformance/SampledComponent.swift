@@ -55,6 +55,10 @@ extension IdempotencyKeys: SampledComponent {
     static var samples: [any StateSample] { [false, true].map(IdempotencyKeySample.init) }
 }
 
+extension KeptPlaces: SampledComponent {
+    static var samples: [any StateSample] { [KeptPlaceSample()] }
+}
+
 extension LargeSnapshots: SampledComponent {
     static var samples: [any StateSample] { [SnapshotCopySample()] }
 }

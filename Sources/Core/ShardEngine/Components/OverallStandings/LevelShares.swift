@@ -164,11 +164,3 @@ final class LevelShares {
         slotCount = max(slotCount, slot + 1)
     }
 }
-
-extension Board {
-    /// Precondition: both slots have entries.
-    func sharesRank(_ slot: UInt32, with other: UInt32) -> Bool {
-        !rules.ranksAreUnique && ranking.forest.key(of: slot) == ranking.forest.key(of: other)
-            && compareFurther(slot, other) == 0
-    }
-}

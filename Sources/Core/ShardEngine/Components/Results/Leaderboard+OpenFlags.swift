@@ -1,5 +1,3 @@
-import Leaderboards
-import RankTrees
 import ShardModel
 
 // The open reviews that affect a result.
@@ -7,7 +5,7 @@ extension Leaderboard {
     /// Counts those that were opened before the closing, about players with a row in the season, even erased ones.
     func countOpenReviews(of slot: SeasonSlot, atMost limit: Int = .max) -> Int {
         guard let board = slot.board else { return 0 }
-        let last = slot.isClosed ? self[slot.note.closing]?.reviewCount ?? 0 : .max
+        let last = slot.isClosed ? reviewCount(atClosingOf: slot) : .max
         let hasErased = openReviews.keys.contains { $0.starts(with: Pseudonym.prefix) }
         let rows = hasErased ? board.candidates(among: members.withdrawn).filter { board.slot(of: $0) != nil } : []
         let erased = Set(rows.compactMap(members.pseudonym))
@@ -25,14 +23,7 @@ extension Leaderboard {
         guard let reviews = openReviews[user], let result = self[slot.note.result], result.hold != nil,
             result.settlement?.cause != .moderator
         else { return false }
-        let last = self[slot.note.closing]?.reviewCount ?? 0
+        let last = reviewCount(atClosingOf: slot)
         return reviews.contains { $0.number <= last }
-    }
-
-    /// When the first review that hides a member was opened. Nil unless only open reviews hide them.
-    func hidingByOpenReviews(of member: UInt32) -> Milestone? {
-        guard members.marks[member] == HidingReason.review.rawValue else { return nil }
-        let first = openReviews[members.name(of: member)]?.filter(\.hides).min { $0.number < $1.number }
-        return first.map { Milestone(reviewCount: $0.number, at: $0.at) }
     }
 }

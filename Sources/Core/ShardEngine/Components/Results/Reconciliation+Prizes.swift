@@ -30,9 +30,7 @@ extension Reconciliation {
                     guard slot.season.start < dropped.end, seen.insert(slot.name).inserted else { continue }
                     withdrawRewards(of: slot.name, &record)
                 }
-                let key = Note.lastDropped(of: dropped.window)
-                if let known = whole[key], known.at >= dropped.end { continue }
-                shard.note(key, Milestone(reviewCount: whole.reviewCount, at: dropped.end), in: whole, &record)
+                shard.keptPlaces.noteDropped(until: dropped.end, of: dropped.window, in: whole, &record)
             }
         }
         for copy in copies where copy.commitments.incarnation != whole.incarnation {
@@ -105,12 +103,12 @@ extension Reconciliation {
     private func holdTheirPlaces(_ players: [[UInt8]], in scope: RewardScope, seasonAt index: Int, as copy: Copy)
         -> Bool
     {
-        guard let standings = shard.results.standings(of: scope, inSeasonAt: index, of: whole, at: shard.time)
+        guard let winners = shard.results.winners(of: scope, inSeasonAt: index, of: whole, at: shard.time)
         else { return false }
         // A moderator has freed their places.
         let banned = Set((copy.commitments.bannedNames ?? []) + projectBans)
         return players.allSatisfy { user in
-            guard let place = standings.place(of: user), let claim = place.claim else { return banned.contains(user) }
+            guard let place = winners.place(of: user), let claim = place.claim else { return banned.contains(user) }
             return place.rank <= claim.rank
         }
     }

@@ -58,41 +58,6 @@ struct LevelPass: FieldCoded {
     static let layout = Layout(Self.init, .value(\.season), .count(\.dimension), .count(\.value), .fixed(\.checksum))
 }
 
-/// A point in a leaderboard's history.
-struct Milestone: FieldCoded {
-    /// How many reviews had been opened. Unlike times, this orders the commands of one record.
-    var reviewCount: Int
-    var at: Timestamp
-
-    static let layout = Layout(Self.init, .count(\.reviewCount), .time(\.at))
-}
-
-/// An erased member whose rows stay in sealed seasons.
-struct ErasedMember {
-    /// Since when open reviews had hidden them, in real time. From log revision 3 on, their pseudonym has the reviews.
-    var hiddenSince: Milestone?
-    /// Of their `Pseudonym`. Stored only if it isn't 0, or if more follows.
-    var generation = 0
-    /// Only in a part, which has another seed and so can't derive it.
-    var pseudonymInWhole: [UInt8]?
-    /// Not stored.
-    var cachedPseudonym: [UInt8]?
-}
-
-extension ErasedMember: ByteCoded {
-    func write(to writer: inout ByteWriter) {
-        writer.writeOptional(value: hiddenSince)
-        if generation > 0 || pseudonymInWhole != nil { writer.writeCount(generation) }
-        if let pseudonymInWhole { writer.writeRun(pseudonymInWhole) }
-    }
-
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        hiddenSince = try reader.readOptionalValue()
-        if !reader.isAtEnd { generation = try reader.readCount(atMost: Pseudonym.generationMax) }
-        if !reader.isAtEnd { pseudonymInWhole = try reader.readArray() }
-    }
-}
-
 /// A season whose result waits for reviews.
 struct ReviewWait: Equatable, FieldCoded {
     var window: String
@@ -104,16 +69,12 @@ struct ReviewWait: Equatable, FieldCoded {
 }
 
 extension Note {
-    static func erasedMember(named placeholder: [UInt8]) -> NoteKey<ErasedMember> { NoteKey("H", placeholder) }
-    /// An empty note for partial restores: the player was banned or removed before their erasure, and has no place.
-    static func forfeit(of pseudonym: Pseudonym) -> [UInt8] { NoteKey<Never>("Z", pseudonym.name).bytes }
-    static let forfeits = NoteKey<Never>("Z").bytes
     static func reviewWait(of season: SeasonNote) -> NoteKey<ReviewWait> { NoteKey("J", season.prefix) }
     static let reviewWaits = NoteKey<ReviewWait>("J").bytes
     static let levelPasses: [UInt8] = [0xB9]
     static func levelPass(of season: SeasonNote) -> [UInt8] { levelPasses + season.prefix }
-    /// The end of the window's latest season that had a result and isn't kept any longer.
-    static func lastDropped(of window: String) -> NoteKey<Milestone> { NoteKey("G", Array(window.utf8)) }
+
+    static let withheldResults: [UInt8] = [0xEB]
 }
 
 extension SeasonNote {
@@ -124,6 +85,14 @@ extension SeasonNote {
     /// The rewards as they were when the season was sealed.
     var rewards: NoteKey<[Reward]> { NoteKey(in: prefix, "r") }
     var result: NoteKey<StoredResult> { NoteKey(in: prefix, "F") }
-    /// Missing if the leaderboard had never had a review when the season closed.
-    var closing: NoteKey<Milestone> { NoteKey(in: prefix, "G") }
+}
+
+/// A ranking of a closed season that pays and announces no rewards while a component holds one of its prizes.
+struct WithheldResult: FieldCoded {
+    var season: SeasonName
+    var scope: RewardScope
+
+    var key: [UInt8] { Note.withheldResults + IDHash(of: encoded).encoded }
+
+    static let layout = Layout(Self.init, .value(\.season), .value(\.scope))
 }

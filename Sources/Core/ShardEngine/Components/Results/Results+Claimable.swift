@@ -24,8 +24,8 @@ extension Results {
         guard let whole = shard.inMemory(key) else { return [] }
         return unclaimedSeasons(of: user, selector, in: whole).compactMap { season in
             guard let selected = try? select(key, season, now: now), selected.state == .settled,
-                let id = season.season, let standings = selected.standings,
-                let claim = standings.place(of: user)?.earnedClaim,
+                let id = season.season, let winners = selected.winners,
+                let claim = winners.place(of: user)?.earnedClaim,
                 !selected.holds(for: user, visiting: 1024).contains(.held)
             else { return nil }
             return PlayerData.SeasonClaim(season: id, claim)

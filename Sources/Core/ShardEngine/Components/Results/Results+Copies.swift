@@ -15,8 +15,8 @@ extension Results {
             var notes = seasons(among: paid, closableBy: other).map { ($0.note.paidElsewhere, [UInt8]()) }
             // A season that was dropped meanwhile may have been paid too.
             for slot in other.seasons where !slot.isClosed {
-                guard let dropped = whole[Note.lastDropped(of: slot.window)],
-                    dropped.at > max(slot.season.start, other.time(at: deleted.deletedAt))
+                guard let dropped = whole.lastDropped(of: slot.window),
+                    dropped > max(slot.season.start, other.time(at: deleted.deletedAt))
                 else { continue }
                 notes.append((slot.note.paidElsewhere, []))
             }
@@ -38,13 +38,6 @@ extension Results {
         let open = Set(other.seasons.filter { !$0.isClosed }.map(\.name))
         let older: [Leaderboard.SeasonSlot] = slots.dropLast(Self.paidSeasonCountMax).filter { open.contains($0.name) }
         return older + slots.suffix(Self.paidSeasonCountMax)
-    }
-
-    /// Remembers that a season has had its result, whose claims go with it.
-    func noteDropping(of slot: Leaderboard.SeasonSlot, in leaderboard: Leaderboard, into record: inout RecordBuilder) {
-        let (key, end) = (Note.lastDropped(of: slot.window), slot.season.end ?? .never)
-        guard leaderboard.hasResult(slot), leaderboard[key].map({ $0.at < end }) ?? true else { return }
-        shard.note(key, Milestone(reviewCount: leaderboard.reviewCount, at: end), in: leaderboard, &record)
     }
 }
 

@@ -59,22 +59,23 @@ extension Results {
     }
 
     /// Nil if the ranking has no entries in the season. Precondition: its pieces are loaded.
-    func standings(of scope: RewardScope, inSeasonAt index: Int, of whole: Leaderboard, at now: Timestamp)
-        -> SeasonPlaces?
+    func winners(of scope: RewardScope, inSeasonAt index: Int, of whole: Leaderboard, at now: Timestamp)
+        -> Winners?
     {
         let slot = whole.seasons[index]
         let board =
             scope == .leaderboard ? slot.board : try? shard.view(of: whole, slot.selector(scope), now: now).board
-        return board.map { SeasonPlaces($0, as: scope, ofSeasonAt: index, in: whole) }
+        return board.map { Winners($0, as: scope, ofSeasonAt: index, in: whole, of: shard) }
     }
 
-    /// Names the winners of a level or of the standings, once they all have verdicts.
+    /// Names the winners of a level or of the standings, unless one of their prizes is held.
     func announce(
-        _ standings: SeasonPlaces, _ settlement: Settlement, of slot: Leaderboard.SeasonSlot, in whole: Leaderboard,
+        _ winners: Winners, _ settlement: Settlement, of slot: Leaderboard.SeasonSlot, in whole: Leaderboard,
         _ record: inout RecordBuilder
     ) {
-        let settled = standings.settled(settlement)
-        if standings.hasWithheldPrize { return withhold(settled.scope, of: slot, in: whole, &record) }
+        guard let settled = winners.settled(settlement) else {
+            return withhold(winners.places.scope, of: slot, in: whole, &record)
+        }
         let identity = whole.identity(of: settled.scope, in: slot)
         shard.carryOut(
             SettleLevelOperation(leaderboard: whole.number, identity: identity, settled: settled), into: &record)
@@ -102,9 +103,9 @@ extension Results {
             if season.isSealing {
                 pass.checksum &+= seal(scope, season, &record)
             } else if let settlement = result.settlement, season.hasRewards(in: scope),
-                let standings = standings(of: scope, inSeasonAt: index, of: whole, at: record.time)
+                let winners = winners(of: scope, inSeasonAt: index, of: whole, at: record.time)
             {
-                announce(standings, settlement, of: season.slot, in: whole, &record)
+                announce(winners, settlement, of: season.slot, in: whole, &record)
             }
             visited = pass
         }

@@ -13,16 +13,16 @@ extension Results {
         var page = RewardPage()
         (page.season, page.isFinal) = (selected.season?.id, selected.state == .settled)
         guard let slot = selected.slot else { return page }
-        let (standings, scope) = (selected.standings, selected.scope)
-        let users = user.map { [$0] } ?? standings?.users(at: places) ?? []
+        let (winners, scope) = (selected.winners, selected.scope)
+        let users = user.map { [$0] } ?? winners?.places.users(at: places) ?? []
         page.winners = users.compactMap { user in
-            let claim = leaderboard.claim(of: user, in: slot, scope) ?? standings?.place(of: user)?.earnedClaim
+            let claim = leaderboard.claim(of: user, in: slot, scope) ?? winners?.place(of: user)?.earnedClaim
             return claim.map { RewardPage.Winner(user: user, claim: $0) }
         }
         // Without cohorts, nobody wins after somebody who doesn't.
         let hasCohorts = scope == .leaderboard && slot.window == leaderboard.definition.cohortWindow
-        let mayGoOn = page.winners.last?.user == users.last || hasCohorts || standings?.hasWithheldPrize == true
-        if user == nil, places.upperBound < standings?.visibleCount ?? 0, mayGoOn { page.next = places.upperBound }
+        let mayGoOn = page.winners.last?.user == users.last || hasCohorts || winners?.hasWithheldPrize == true
+        if user == nil, places.upperBound < winners?.places.visibleCount ?? 0, mayGoOn { page.next = places.upperBound }
         return page
     }
 }

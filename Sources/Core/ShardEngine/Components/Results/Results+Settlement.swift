@@ -44,17 +44,16 @@ extension Results {
         if leaderboard[key] != wait { shard.note(key, wait, in: leaderboard, &record) }
     }
 
-    /// Settles or announces a result, unless a winner still lacks a verdict. Precondition: its pieces are loaded.
+    /// Settles or announces a result, unless a prize is still held. Precondition: its pieces are loaded.
     func release(_ withheld: WithheldResult, in whole: Leaderboard, into record: inout RecordBuilder) {
         guard let index = whole.index(ofSeason: withheld.season.id, window: withheld.season.window),
             let result = whole[whole.seasons[index].note.result],
-            let standings = standings(of: withheld.scope, inSeasonAt: index, of: whole, at: record.time)
+            let winners = winners(of: withheld.scope, inSeasonAt: index, of: whole, at: record.time)
         else { return shard.removeNotes(withheld.key, of: whole, &record) }
-        _ = standings.settled(Settlement(at: result.closedAt, cause: .closing))
-        if standings.hasWithheldPrize { return }
+        if winners.isWithheld { return }
         shard.removeNotes(withheld.key, of: whole, &record)
         switch (withheld.scope == .leaderboard, result.settlement) {
-        case (false, let settlement?): announce(standings, settlement, of: whole.seasons[index], in: whole, &record)
+        case (false, let settlement?): announce(winners, settlement, of: whole.seasons[index], in: whole, &record)
         case (true, nil) where result.hold == .reviews:
             settleUnlessReviewsAreOpen(seasonAt: index, by: .reviews, in: whole, into: &record)
         case (true, nil) where result.hold == nil:
@@ -70,16 +69,15 @@ extension Results {
         shard.setNote(withheld.key, withheld.encoded, in: whole, &record)
     }
 
-    /// Leaves it held if a winner lacks a verdict, since its event comes only once. Precondition: the season is in memory.
+    /// Leaves it held while another component holds a prize, since its event comes only once. Precondition: the season is in memory.
     func settleResult(
         ofSeasonAt index: Int, by cause: Settlement.Cause, in leaderboard: Leaderboard, into record: inout RecordBuilder
     ) {
         let slot = leaderboard.seasons[index]
-        guard let standings = SeasonPlaces(ofSeasonAt: index, in: leaderboard) else {
+        guard let winners = winners(of: .leaderboard, inSeasonAt: index, of: leaderboard, at: record.time) else {
             preconditionFailure("the season must be loaded first")
         }
-        let settled = standings.settled(Settlement(at: leaderboard.time(at: record.time), cause: cause))
-        if standings.hasWithheldPrize {
+        guard let settled = winners.settled(Settlement(at: leaderboard.time(at: record.time), cause: cause)) else {
             if cause == .moderator { return }
             withhold(.leaderboard, of: slot, in: leaderboard, &record)
             return shard.note(Note.reviewWait(of: slot.note), nil, in: leaderboard, &record)

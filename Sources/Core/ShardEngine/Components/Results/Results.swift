@@ -29,24 +29,12 @@ package struct Results {
         }
         result.rewards = leaderboard.rewards(of: slot).won(in: selected.scope)
         result.openReviewCount = leaderboard.countOpenReviews(of: slot)
-        guard let standings = selected.standings else { return result }
-        (result.leagues, result.playerCount) = (standings.ladder?.leagues, standings.playerCount)
-        result.places = (user.map { [$0] } ?? standings.users(at: offsets)).compactMap(standings.place)
-        if user == nil, offsets.contains(0) { result.hiddenClaims = standings.hiddenClaims }
-        if user == nil, offsets.upperBound < standings.visibleCount { result.next = offsets.upperBound }
+        guard let winners = selected.winners else { return result }
+        (result.leagues, result.playerCount) = (winners.promotions?.ladder.leagues, winners.places.playerCount)
+        result.places = (user.map { [$0] } ?? winners.places.users(at: offsets)).compactMap(winners.place)
+        if user == nil, offsets.contains(0) { result.hiddenClaims = winners.hiddenClaims }
+        if user == nil, offsets.upperBound < winners.places.visibleCount { result.next = offsets.upperBound }
         return result
-    }
-
-    private func noteClosing(
-        of slot: Leaderboard.SeasonSlot, in leaderboard: Leaderboard, isBackfill: Bool, into record: inout RecordBuilder
-    ) {
-        if !isBackfill, let index = leaderboard.index(ofSeason: slot.season.id, window: slot.window) {
-            storeResult(ofSeasonAt: index, in: leaderboard, into: &record)
-        } else if isBackfill, leaderboard.reviewCount > 0 {
-            // It has no result, but its group totals also depend on which reviews came before the closing.
-            let closing = Milestone(reviewCount: leaderboard.reviewCount, at: leaderboard.time(at: record.time))
-            shard.note(slot.note.closing, closing, in: leaderboard, &record)
-        }
     }
 
     /// Stores the rules of a season that has just closed, and settles its result unless claims are held.
@@ -59,10 +47,6 @@ package struct Results {
         let (rewards, hold) = (leaderboard.pendingRewards(of: slot), leaderboard.claimHold(of: slot.window))
         if !rewards.isEmpty { shard.note(slot.note.rewards, rewards, in: leaderboard, &record) }
         let now = leaderboard.time(at: record.time)
-        if leaderboard.reviewCount > 0 {
-            shard.note(
-                slot.note.closing, Milestone(reviewCount: leaderboard.reviewCount, at: now), in: leaderboard, &record)
-        }
         let closesEarly = leaderboard.earlyClosing(of: slot.season, window: slot.window) != nil
         guard hold != nil || closesEarly || leaderboard.hasResult(slot) else { return }
         var result = StoredResult(closedAt: now, hold: hold)
@@ -94,6 +78,16 @@ package struct Results {
             index: season.flatMap { leaderboard.index(ofSeason: $0.id, window: window) }, now: leaderboard.time(at: now)
         )
     }
+
+    /// The rows of erased players at some offsets among them, the best first.
+    package func erasedPlaces(_ key: LeaderboardKey, _ selector: BoardSelector, at offsets: Range<Int>, now: Timestamp)
+        throws(Refusal) -> ErasedPlaces
+    {
+        let selected = try select(key, selector, now: now)
+        var page = selected.winners?.erasedPlaces(at: offsets) ?? ErasedPlaces()
+        page.season = selected.season?.id
+        return page
+    }
 }
 
 /// The season that a request for rewards or a result names.
@@ -110,16 +104,16 @@ struct SelectedSeason {
     let now: Timestamp
 
     var slot: Leaderboard.SeasonSlot? { index.map { leaderboard.seasons[$0] } }
-    var standings: SeasonPlaces? {
-        guard let index else { return nil }
-        if scope == .leaderboard { return SeasonPlaces(ofSeasonAt: index, in: leaderboard) }
-        return board.map { SeasonPlaces($0, as: scope, ofSeasonAt: index, in: leaderboard) }
+    var winners: Winners? {
+        guard let index, let entries else { return nil }
+        return Winners(entries, as: scope, ofSeasonAt: index, in: leaderboard, of: shard)
     }
+
+    private var entries: Board? { scope == .leaderboard ? slot?.board : board }
 
     /// What holds the ranking's prizes, or those of one winner.
     func holds(for winner: [UInt8]? = nil, visiting placeCountMax: Int = 0) -> PrizeHolds {
-        let entries = scope == .leaderboard ? slot?.board : board
-        return shard.prizeHolds(
+        shard.prizeHolds(
             on: Prize(
                 leaderboard: leaderboard, index: index, scope: scope, board: entries, winner: winner,
                 placeCountMax: placeCountMax))
@@ -185,9 +179,9 @@ extension Results: ShardComponent {
     static var storage: [ComponentStorage] {
         [
             .notes([
-                "F": StoredResult.self, "G": Milestone.self, "H": ErasedMember.self,
-                "J": ReviewWait.self, "r": [Reward].self, "V": nil, "Y": nil, "Z": nil,
-                "\u{B9}": LevelPass.self,
+                "F": StoredResult.self,
+                "J": ReviewWait.self, "r": [Reward].self, "V": nil, "Y": nil,
+                "\u{B9}": LevelPass.self, "\u{EB}": WithheldResult.self,
             ])
         ]
     }
@@ -196,14 +190,20 @@ extension Results: ShardComponent {
     func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) {
         switch event {
         case .closing(let leaderboard, let slot, let wasBackfill):
-            noteClosing(of: slot, in: leaderboard, isBackfill: wasBackfill, into: &record)
+            guard !wasBackfill, let index = leaderboard.index(ofSeason: slot.season.id, window: slot.window) else {
+                return
+            }
+            storeResult(ofSeasonAt: index, in: leaderboard, into: &record)
         case .partialRestore(let restore):
             // Before the erasures, because an erased winner keeps their place only in a closed season.
             for payout in restore.closePaidSeasons(&record) {
                 restore.afterErasures.append { restore.carryClaims(of: payout, &$0) }
             }
         case .erasure(let erasure), .selfErasure(let erasure):
-            keepPlaces(in: erasure)
+            let whole = erasure.leaderboard
+            shard.keptPlaces.plan(
+                erasure, matters: whole.keepsPlaces, mattersInLevels: whole.keepsLevelPlaces,
+                mayPay: { !whole.rewards(of: $0.window).isEmpty })
         // The trash reserves room for `seasonMarks`, and logs them.
         case .deletion: break
         case .creation, .redefinition, .reranking, .undeletion, .projectErasure, .purge, .rewrite, .levelClear: break
@@ -217,6 +217,13 @@ extension Results: ShardComponent {
         let leaderboard = prize.leaderboard
         if prize.scope != .leaderboard, leaderboard[slot.note.result]?.levels?.stage == .sealing { return .notFinal }
         if leaderboard.isHeld(slot) { return .held }
+        // A level pays nobody before it has named all its winners.
+        if prize.scope != .leaderboard, prize.winner != nil, let board = prize.board, let index = prize.index,
+            leaderboard.members.notes[WithheldResult(season: slot.name, scope: prize.scope).key] != nil,
+            Winners(board, as: prize.scope, ofSeasonAt: index, in: leaderboard, of: shard).isWithheld
+        {
+            return .held
+        }
         return prize.winner.map { leaderboard.holdsClaim(of: $0, in: slot) } == true ? .held : []
     }
 
@@ -225,4 +232,15 @@ extension Results: ShardComponent {
 
 extension Shard {
     package var results: Results { Results(shard: self) }
+}
+
+extension Leaderboard {
+    func keepsPlaces(in slot: SeasonSlot) -> Bool {
+        slot.isClosed && (hasResult(slot) || groupScoring(by: nil, in: slot) != nil || keepsLevelPlaces(in: slot))
+    }
+
+    /// Whether rewards or overall standings depend on the levels of a closed season.
+    func keepsLevelPlaces(in slot: SeasonSlot) -> Bool {
+        form.hasParts && slot.isClosed && (self[slot.note.result]?.levels != nil || standingsRule(in: slot) != nil)
+    }
 }

@@ -94,3 +94,12 @@ extension Notes {
         if review.number > reviewCount { self[ReviewNote.count] = ReviewNote.Count(review.number).encoded }
     }
 }
+
+/// A point in a leaderboard's history.
+struct Milestone: FieldCoded {
+    /// How many reviews had been opened. Unlike times, this orders the commands of one record.
+    var reviewCount: Int
+    var at: Timestamp
+
+    static let layout = Layout(Self.init, .count(\.reviewCount), .time(\.at))
+}

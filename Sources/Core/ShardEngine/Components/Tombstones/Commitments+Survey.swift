@@ -24,12 +24,12 @@ extension Commitments {
                 id: IDHash(of: Array($0.score.id.utf8)), player: IDHash(of: $0.user), receivedAt: $0.score.receivedAt)
         }
         // Rejected runs name no player or time, so that a restore hides nobody for them.
-        let rejected = members.notes.values(withPrefix: Note.rejectedScores).map { IDHash(of: $0) }
+        let rejected = whole.rejectedRuns.map { IDHash(of: $0) }
         strikes += rejected.map { Strike(id: $0, player: $0, receivedAt: .never) }
         seasons = whole.seasons.compactMap { whole.paidSeason($0) }
         for window in Set(whole.seasons.map(\.window) + whole.form.windowNames).sorted() {
-            guard let last = whole[Note.lastDropped(of: window)] else { continue }
-            dropped.append(DroppedSeasons(window: window, end: last.at))
+            guard let last = whole.lastDropped(of: window) else { continue }
+            dropped.append(DroppedSeasons(window: window, end: last))
         }
     }
 }

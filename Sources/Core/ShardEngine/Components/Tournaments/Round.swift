@@ -73,7 +73,9 @@ struct Round {
         guard now < rules.endOfJoining(season) else { throw .objection(.joiningClosed) }
         try requireRoom(for: 1)
         // The new seat would fix their league without the run.
-        if rules.leagues != nil, leaderboard.awaitsRun(of: user, inLastSeasonOf: rules.window) {
+        if rules.leagues != nil, let last = leaderboard[Note.seat(of: user)],
+            leaderboard.awaitsRun(of: user, inSeason: last.season, of: rules.window)
+        {
             throw .objection(.seasonNotFinal)
         }
         var seat = Seat(season: season.id, seasonStart: season.start, joinedAt: now, league: nextLeague(of: user))
@@ -137,7 +139,8 @@ struct Round {
     /// Nobody moves after a season that had no scores or isn't kept.
     private func league(of user: [UInt8], after seat: Seat) -> Int {
         guard let index = leaderboard.index(ofSeason: seat.season, window: rules.window) else { return seat.league }
-        return SeasonPlaces(ofSeasonAt: index, in: leaderboard)?.league(of: user, after: seat.league) ?? seat.league
+        return SeasonPlaces(ofSeasonAt: index, in: leaderboard).flatMap(Promotions.init)?.league(
+            of: user, after: seat.league) ?? seat.league
     }
 
     private func missedSeasons(after seat: Seat, countMax: Int) -> Int {

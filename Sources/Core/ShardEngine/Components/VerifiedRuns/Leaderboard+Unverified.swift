@@ -62,16 +62,6 @@ struct SupersededScores: FieldCoded {
     static let layout = Layout(Self.init, .value(\.latest), .time(\.from), .time(\.through))
 }
 
-/// A ranking of a closed season that pays and announces no rewards until its winners have verdicts.
-struct WithheldResult: FieldCoded {
-    var season: SeasonName
-    var scope: RewardScope
-
-    var key: [UInt8] { Note.withheldResults + IDHash(of: encoded).encoded }
-
-    static let layout = Layout(Self.init, .value(\.season), .value(\.scope))
-}
-
 /// A season that stays open after its grace period, for the sake of its runs.
 struct Overtime: FieldCoded {
     var season: SeasonName
@@ -85,34 +75,13 @@ struct Overtime: FieldCoded {
 
 /// Progress of the search for unverified entries that have moved up. Not stored: it starts again after each load.
 final class RunCheck {
-    /// Work in steps, which rests afterwards in proportion to its length.
-    struct Pass {
-        var isWanted = true
-        /// 0 between passes.
-        var stepCount = 0
-        private var restsUntil = Timestamp(milliseconds: 0)
-
-        var due: Timestamp { isWanted || stepCount > 0 ? restsUntil : .never }
-
-        /// Returns whether the step is the first.
-        mutating func beginStep() -> Bool {
-            if stepCount == 0 { isWanted = false }
-            stepCount += 1
-            return stepCount == 1
-        }
-
-        mutating func finish(at now: Timestamp, restingPerStep rest: Duration) {
-            (restsUntil, stepCount) = (now.advanced(by: rest * (stepCount - 1)), 0)
-        }
-    }
-
     /// Everything that decides which of a result's places lack a verdict.
     struct Version: Equatable {
         let places: SeasonPlaces.KeptCache.Version
         let definition: UInt32
     }
 
-    var search = Pass()
+    var search = RestingPass()
     /// The leaderboard and its parts that are left to search, the next one last.
     var owners: [UInt32] = []
     /// What is left of the next owner. Nil before it is begun.
@@ -122,10 +91,8 @@ final class RunCheck {
     var finished: [SeasonName] = []
     /// Those of them that had closed by then. The search closes their levels.
     var closed: [SeasonName] = []
-    var sweep = Pass()
+    var sweep = RestingPass()
     var nextToSweep = Note.unverifiedScores
-    var release = Pass()
-    var nextToRelease = Note.withheldResults
     /// Runs whose prizes were withheld.
     var winners: [RunID] = []
     /// How many of a result's first places have verdicts, so that claims don't visit them again.
@@ -150,7 +117,6 @@ extension Note {
     static let overtimes: [UInt8] = [0xE9]
     /// The IDs of runs that were rejected after they had been entered.
     static let rejectedScores: [UInt8] = [0xEA]
-    static let withheldResults: [UInt8] = [0xEB]
 
     /// The prefix of an index of waiting runs. Their late seasons and their number follow.
     static func waitingRuns(at time: Timestamp) -> [UInt8] {
@@ -251,10 +217,9 @@ extension Leaderboard {
         return isFound
     }
 
-    /// Whether a verdict may still improve a player's place in their last season of a tournament.
-    func awaitsRun(of user: [UInt8], inLastSeasonOf window: String) -> Bool {
-        guard hasRuns(of: user), let seat = self[Note.seat(of: user)],
-            let slot = index(ofSeason: seat.season, window: window).map({ seasons[$0] }), !slot.isClosed
+    /// Whether a verdict may still improve a player's place in a season.
+    func awaitsRun(of user: [UInt8], inSeason id: String, of window: String) -> Bool {
+        guard hasRuns(of: user), let slot = index(ofSeason: id, window: window).map({ seasons[$0] }), !slot.isClosed
         else { return false }
         return numberedRuns(in: [.pending, .review], of: user).contains {
             storedRun($0.id).map { !$0.run.isRanked && slot.season.contains($0.run.at) } ?? false
@@ -294,26 +259,25 @@ extension Leaderboard {
         return check
     }
 
-    /// Call this when entries may have moved up or gone, or a run has stopped waiting.
     func recheckRuns() {
         guard !isPlainSet, !isResting, let check = members.states.runCheck else { return }
-        (check.search.isWanted, check.sweep.isWanted, check.release.isWanted) = (true, true, true)
+        (check.search.isWanted, check.sweep.isWanted) = (true, true)
         enlist()
     }
 
     /// The real time of the next step of `runCheck`.
     var nextRunCheck: Timestamp? {
         guard hasNotes, kind == .leaderboard, let letter = members.notes.firstKey(from: Note.unverifiedScores)?.first,
-            letter <= Note.overtimes[0] || members.notes.contains(prefix: Note.withheldResults)
+            letter <= Note.overtimes[0]
         else { return nil }
         guard let check = members.states.runCheck, check.winners.isEmpty else { return createdAt }
-        return min(check.search.due, check.sweep.due, check.release.due).orNil
+        return min(check.search.due, check.sweep.due).orNil
     }
 
-    /// Whether a run may become pending or a result be released, even if that waits for the end of a rest.
+    /// Whether a run may become pending, even if that waits for the end of a rest.
     var awaitsRunCheck: Bool {
         guard nextRunCheck != nil, let check = members.states.runCheck else { return false }
-        return min(check.search.due, check.release.due) != .never
+        return check.search.due != .never
     }
 
     /// Whether an entry is always one score: the player's best.
@@ -336,6 +300,9 @@ extension Leaderboard {
         }
         return depth
     }
+
+    /// The encoded IDs of the runs that were rejected after they had been entered.
+    var rejectedRuns: [[UInt8]] { members.notes.values(withPrefix: Note.rejectedScores) }
 }
 
 extension Members {

@@ -254,6 +254,6 @@ extension Leaderboard {
         guard let run = old?.run, run.state.isWaiting, new?.run.state.isWaiting != true else { return }
         // The others are counted when they are entered.
         if !run.isRanked, new?.run.state != .accepted { account?.counters.scoresUnchanged &+= 1 }
-        recheckRuns()
+        recheck()
     }
 }

@@ -17,7 +17,7 @@ struct RunExpiry: TimedWork {
     }
 }
 
-/// Asks for verdicts on unverified entries that have moved up, and releases the results that waited for them.
+/// Asks for verdicts on unverified entries that have moved up.
 struct RunChecks: TimedWork {
     let shard: Shard
 
@@ -29,7 +29,7 @@ struct RunChecks: TimedWork {
     }
 
     func missing(for owner: Leaderboard, at now: Timestamp, pinning pinned: inout [Members]) -> [MissingPiece] {
-        shard.runs.missingForCheck(of: owner, at: now, pinning: &pinned)
+        shard.runs.missingForCheck(of: owner, at: now)
     }
 
     func step(in owner: Leaderboard, into record: inout RecordBuilder) -> Int {

@@ -3,7 +3,7 @@ import RankTrees
 import ShardModel
 
 // Due work that queues unverified entries which have moved up, and keeps seasons open for their runs.
-// No prize depends on its timing, because `SeasonPlaces` checks each winner.
+// No prize depends on its timing, because `holds` checks each winner.
 extension VerifiedRuns {
     /// What one step visits.
     private static let searchedEntryCountMax = 2048
@@ -35,7 +35,7 @@ extension VerifiedRuns {
         if let overtime = owner.overtime(of: slot) {
             // An early end or a replay may have brought the closing forward.
             if now < overtime.until { setClosing(overtime.until, of: slot, in: owner, &record) }
-            owner.recheckRuns()
+            owner.recheck()
             return now < overtime.until
         }
         let check = owner.verifiesRuns && owner.hasUnverifiedScores ? owner.runCheck : nil
@@ -43,7 +43,7 @@ extension VerifiedRuns {
             let count = record.operationCount
             _ = search(owner, &record)
             // The search may have used the closing's room.
-            if record.operationCount > count, !record.hasRoomForDueWork { owner.recheckRuns() }
+            if record.operationCount > count, !record.hasRoomForDueWork { owner.recheck() }
         }
         guard check?.search.due ?? .never != .never || owner.hasWaitingRun(in: slot) else { return false }
         let rule = owner.form.definition.contest.runs?.verification ?? RunRule.Verification()
@@ -52,18 +52,10 @@ extension VerifiedRuns {
     }
 
     /// The pieces to load for the next `check` or `postpones`.
-    func missingForCheck(of owner: Leaderboard, at now: Timestamp, pinning pinned: inout [Members]) -> [MissingPiece] {
+    func missingForCheck(of owner: Leaderboard, at now: Timestamp) -> [MissingPiece] {
         if owner.kind.isPart { return missingWhole(of: owner).map { [$0] } ?? [] }
         guard owner.nextRunCheck != nil else { return [] }
-        let next = owner.runCheck.release.due <= now ? owner.nextToRelease : nil
-        // Folding a level would drop the season that is loaded for this.
-        if case .level(let name, let value)? = next?.scope,
-            let part = loadedPart(of: .init(name: name, value: value), in: owner)
-        {
-            pinned.append(part.members)
-        }
-        let pieces = missing(toRelease: next, in: owner, at: now)
-        guard pieces.isEmpty, owner.runCheck.search.due <= now else { return pieces }
+        guard owner.runCheck.search.due <= now else { return [] }
         let numbers = owner.runCheck.search.stepCount > 0 ? owner.runCheck.owners : ownersToSearch(of: owner)
         return numbers.suffix(Self.searchedPartCountMax).compactMap(shard.missing(numbered:))
     }
@@ -73,7 +65,6 @@ extension VerifiedRuns {
         guard whole.nextRunCheck ?? .never <= record.time, record.hasRoomForDueWork else { return 0 }
         let check = whole.runCheck
         var hasProgress = !check.winners.isEmpty
-        if check.release.due <= record.time, release(in: whole, &record) { hasProgress = true }
         while record.hasRoomForDueWork, !check.winners.isEmpty {
             promote(check.winners.removeFirst(), in: whole, &record)
         }
@@ -190,30 +181,6 @@ extension VerifiedRuns {
         }
     }
 
-    /// Looks at one withheld result. Returns false if it waits for its rankings to be loaded.
-    private func release(in whole: Leaderboard, _ record: inout RecordBuilder) -> Bool {
-        let (check, next) = (whole.runCheck, whole.nextToRelease)
-        guard missing(toRelease: next, in: whole, at: record.time).isEmpty else { return false }
-        _ = check.release.beginStep()
-        if let next {
-            shard.results.release(next, in: whole, into: &record)
-            check.nextToRelease = next.key + [0]
-            record.work += 16
-        }
-        if whole.nextToRelease == nil {
-            check.nextToRelease = Note.withheldResults
-            check.release.finish(at: record.time, restingPerStep: .milliseconds(100))
-        }
-        return true
-    }
-
-    private func missing(toRelease result: WithheldResult?, in whole: Leaderboard, at now: Timestamp) -> [MissingPiece]
-    {
-        guard let result, let slot = whole.slot(named: result.season) else { return [] }
-        if result.scope == .leaderboard { return whole.missingBoards(of: [slot]) }
-        return shard.missing(for: whole.key, slot.selector(result.scope), now: now)
-    }
-
     private func counts(_ stored: StoredRun, in slot: Leaderboard.SeasonSlot, of whole: Leaderboard) -> Bool {
         slot.season.contains(stored.run.at)
             && (try? stored.withOperation(in: whole) { $0.lateSeason(of: slot.window) == nil }) == true
@@ -233,7 +200,7 @@ extension VerifiedRuns {
         let overtime = Overtime(season: slot.name, until: end)
         shard.setNote(overtime.key, overtime.encoded, in: whole, &record)
         setClosing(end, of: slot, in: whole, &record)
-        whole.recheckRuns()
+        whole.recheck()
         // Idle players were kept for the sake of this season.
         if whole.form.expires { whole.restartExpiryScan(at: record.time) }
     }
@@ -251,12 +218,6 @@ extension VerifiedRuns {
 extension Leaderboard {
     fileprivate var overtimes: [Overtime] {
         members.notes.values(withPrefix: Note.overtimes).map { Note.value(validated: $0) }
-    }
-
-    fileprivate var nextToRelease: WithheldResult? {
-        guard let key = members.notes.firstKey(from: runCheck.nextToRelease), key.starts(with: Note.withheldResults)
-        else { return nil }
-        return members.notes.decoded(key)
     }
 
     fileprivate func slot(named name: SeasonName) -> SeasonSlot? {

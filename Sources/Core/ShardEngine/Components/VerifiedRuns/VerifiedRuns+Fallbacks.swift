@@ -8,7 +8,7 @@ extension VerifiedRuns {
         guard isUnverified || whole.hasUnverifiedScores else { return nil }
         // In both cases, a new score can move other players up.
         if whole.rules.tie == .sharedDense || SubmissionTerms(checked: operation.terms).override != nil {
-            whole.recheckRuns()
+            whole.recheck()
         }
         guard
             isUnverified || whole.members.notes.contains(prefix: Note.key(Note.unverifiedScores, Array(operation.user)))
@@ -38,7 +38,7 @@ extension VerifiedRuns {
             trust(new, metadata: Array(operation.metadata), build: terms.build, in: whole, &record)
         }
         for score in replaced {
-            guard record.hasRoom(for: record.room.scoreByteCountMax) else { return whole.recheckRuns() }
+            guard record.hasRoom(for: record.room.scoreByteCountMax) else { return whole.recheck() }
             freeIfSuperseded(score, in: whole, &record)
         }
     }
@@ -87,7 +87,7 @@ extension VerifiedRuns {
         shard.setNote(Note.rejectedScores + score.key.dropFirst(), score.run.encoded, in: whole, &record)
         shard.drafts.refreshDraft(of: user, in: whole, into: &record)
         for former in leaders { shard.announceLeaders(since: former, into: &record) }
-        whole.recheckRuns()
+        whole.recheck()
     }
 
     func unverifiedScore(of run: Run, in whole: Leaderboard) -> UnverifiedScore? {

@@ -4,7 +4,7 @@ extension VerifiedRuns {
     static var resultNotes: ComponentStorage {
         .notes([
             "\u{E6}": UnverifiedScore.self, "\u{E7}": RankedEntry.self, "\u{E8}": SupersededScores.self,
-            "\u{E9}": Overtime.self, "\u{EA}": RunID.self, "\u{EB}": WithheldResult.self, "\u{EC}": RunID.self,
+            "\u{E9}": Overtime.self, "\u{EA}": RunID.self, "\u{EC}": RunID.self,
         ])
     }
 
@@ -17,7 +17,7 @@ extension VerifiedRuns {
     func handleResults(_ event: LifecycleEvent, into record: inout RecordBuilder) {
         switch event {
         case .rewrite(let owner, _, _):
-            if shard.mayHaveNotes { shard.inMemory(shard.whole(of: owner.key))?.recheckRuns() }
+            if shard.mayHaveNotes { shard.inMemory(shard.whole(of: owner.key))?.recheck() }
         case .erasure(let erasure), .selfErasure(let erasure):
             for letter in [Note.unverifiedScores, Note.trustedEntries, Note.supersededScores, Note.rejectedScores] {
                 erasure.removeNotes(Note.key(letter, erasure.user))

@@ -166,7 +166,14 @@ extension VerifiedRuns: ShardComponent {
     }
 
     func holds(on prize: Prize) -> PrizeHolds {
-        guard let winner = prize.winner, let board = prize.board, let index = prize.index else { return [] }
+        guard prize.leaderboard.hasUnverifiedScores, let winner = prize.winner, let board = prize.board,
+            let index = prize.index, let slot = board.members.find(winner).flatMap(board.slot)
+        else { return [] }
+        if prize.leaderboard.withholdsPrize(at: slot, of: board, as: prize.scope, in: prize.leaderboard.seasons[index])
+        {
+            return .held
+        }
+        guard prize.placeCountMax > 0 else { return [] }
         let places = SeasonPlaces(board, as: prize.scope, ofSeasonAt: index, in: prize.leaderboard)
         guard let mustWait = places.awaitsVerdict(for: winner, visiting: prize.placeCountMax) else { return .undecided }
         return mustWait ? .held : []

@@ -42,14 +42,16 @@ extension Shard {
         return Set(leaderboards.values.lazy.filter { self.nextDue(of: $0) ?? .never <= now }.map(\.key.project))
     }
 
-    /// The projects with a check of runs that is due after a rest of up to a minute.
+    /// The projects with a check of runs or results that is due after a rest of up to a minute.
     ///
     /// - Parameter projects: those whose leaderboards it may visit; nil for all
     package func projectsWithRestingChecks(among projects: Set<String>?, at now: Timestamp) -> Set<String> {
         let soon = now.advanced(by: .seconds(60))
         guard mayHaveDueWork(at: soon) else { return [] }
         func isResting(_ residency: Residency?) -> Bool {
-            guard case .resident(let leaderboard)? = residency, leaderboard.awaitsRunCheck else { return false }
+            guard case .resident(let leaderboard)? = residency,
+                leaderboard.awaitsRunCheck || leaderboard.nextRelease != nil
+            else { return false }
             return nextDue(of: .resident(leaderboard)) ?? .never <= soon
         }
         guard let projects else { return Set(leaderboards.values.filter { isResting($0) }.map(\.key.project)) }

@@ -27,9 +27,9 @@ package struct Paying {
             page.winners = [RewardPage.Winner(user: user, claim: claim)]
             return page
         }
-        let standings = selected.standings
-        guard let standings, var claim = standings.place(of: user)?.earnedClaim else {
-            throw .objection(standings?.hasWithheldPrize == true ? .claimsHeld : .noReward)
+        let winners = selected.winners
+        guard let winners, var claim = winners.place(of: user)?.earnedClaim else {
+            throw .objection(winners?.hasWithheldPrize == true ? .claimsHeld : .noReward)
         }
         let leaderboard = try shard.defined(key, at: record.time)
         try requireNoHold(for: user, in: selected, &record)
@@ -53,7 +53,7 @@ package struct Paying {
         if let requestKey, let earlier = upgrades.first(where: { $0.claim.requestKey == requestKey }) {
             return (earlier, false)
         }
-        guard let standings = selected.standings, let place = standings.place(of: user), let replaced = place.claim,
+        guard let winners = selected.winners, let place = winners.place(of: user), let replaced = place.claim,
             var claim = place.earnedClaim
         else { throw .objection(.noReward) }
         guard place.isUpgradable else { throw .objection(.alreadyClaimed) }

@@ -96,7 +96,7 @@ extension Reranking {
         if !comparison.isSame, let name = ranking?.season, let board = draft.board, leaderboard.draft != nil {
             let scope: RewardScope = ranking?.level.map { .level(dimension: $0.name, value: $0.value) } ?? .leaderboard
             comparison.rewardChanges = leaderboard.rewardChanges(
-                in: name, scope, of: real.board, replacedBy: board, from: offset)
+                in: name, scope, of: real.board, replacedBy: board, from: offset, in: shard)
         }
         return comparison
     }
@@ -166,13 +166,14 @@ extension Leaderboard {
     }
 
     fileprivate func rewardChanges(
-        in name: SeasonName, _ scope: RewardScope, of real: Board?, replacedBy draft: Board, from offset: Int
+        in name: SeasonName, _ scope: RewardScope, of real: Board?, replacedBy draft: Board, from offset: Int,
+        in shard: Shard
     ) -> [DraftComparison.RewardChange] {
         guard let index = index(ofSeason: name.id, window: name.window), seasons[index].isClosed,
-            let old = real.map({ SeasonPlaces($0, as: scope, ofSeasonAt: index, in: self) }), !old.rewards.isEmpty
+            let old = real.map({ Winners($0, as: scope, ofSeasonAt: index, in: self, of: shard) }), !old.rewards.isEmpty
         else { return [] }
-        let new = SeasonPlaces(draft, as: scope, ofSeasonAt: index, in: self)
-        let sides = [old, new].map { $0.users(at: offset..<offset + DraftComparison.rowCountMax) }
+        let new = Winners(draft, as: scope, ofSeasonAt: index, in: self, of: shard)
+        let sides = [old, new].map { $0.places.users(at: offset..<offset + DraftComparison.rowCountMax) }
         var (changes, seen) = ([DraftComparison.RewardChange](), Set<[UInt8]>())
         for row in 0..<DraftComparison.rowCountMax {
             for side in sides where row < side.count && seen.insert(side[row]).inserted {

@@ -48,7 +48,7 @@ extension Shard {
             return nil
         }
         // A dropped season has lost its claims, so it must not get a second result, even if `grace` has grown.
-        if let dropped = leaderboard[Note.lastDropped(of: window.name)], at < dropped.at,
+        if let dropped = leaderboard.lastDropped(of: window.name), at < dropped,
             !window.isFinal(season, at: now)
         {
             return nil

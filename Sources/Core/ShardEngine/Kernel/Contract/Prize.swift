@@ -1,5 +1,4 @@
 import Leaderboards
-import ShardModel
 
 /// What one ranking of a season pays: to one winner, or to anybody.
 struct Prize {
@@ -11,7 +10,7 @@ struct Prize {
     var board: Board?
     /// Nil for what holds all prizes of the ranking.
     var winner: [UInt8]?
-    /// How many places a component may visit to answer.
+    /// How many other places a component may visit to answer. With 0, it answers only for the winner's own entry.
     var placeCountMax = 0
 
     var slot: Leaderboard.SeasonSlot? { index.map { leaderboard.seasons[$0] } }

@@ -22,8 +22,8 @@ extension Shard {
     }
 
     /// Asks all components before a prize is paid.
-    func prizeHolds(on prize: Prize) -> PrizeHolds {
-        Components.all.reduce([]) { $0.union($1.init(shard: self).holds(on: prize)) }
+    func prizeHolds(on prize: Prize, besides asker: (any ShardComponent.Type)? = nil) -> PrizeHolds {
+        Components.all.reduce([]) { $1 == asker ? $0 : $0.union($1.init(shard: self).holds(on: prize)) }
     }
 
     /// Puts an event to all components, which may refuse it.

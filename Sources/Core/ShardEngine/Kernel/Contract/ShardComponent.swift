@@ -23,6 +23,8 @@ protocol ShardComponent: SendableMetatype {
     func mayClose(_ slot: Leaderboard.SeasonSlot, of leaderboard: Leaderboard, into record: inout RecordBuilder) -> Bool
 
     /// May this prize be paid? Empty if the component has no objection.
+    ///
+    /// Asked before a result is announced, and for each claim. When a hold ends, call `Leaderboard.recheck`.
     func holds(on prize: Prize) -> PrizeHolds
 
     /// Adds what a leaderboard, one of its parts or a sorted set has about a player.

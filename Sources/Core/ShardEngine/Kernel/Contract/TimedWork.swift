@@ -62,3 +62,24 @@ extension Shard {
     /// The `Work` after which a step takes no further leaderboard.
     static let dueWorkMax = 256
 }
+
+/// Work in steps, which rests afterwards in proportion to its length.
+struct RestingPass {
+    var isWanted = true
+    /// 0 between passes.
+    var stepCount = 0
+    private var restsUntil = Timestamp(milliseconds: 0)
+
+    var due: Timestamp { isWanted || stepCount > 0 ? restsUntil : .never }
+
+    /// Returns whether the step is the first.
+    mutating func beginStep() -> Bool {
+        if stepCount == 0 { isWanted = false }
+        stepCount += 1
+        return stepCount == 1
+    }
+
+    mutating func finish(at now: Timestamp, restingPerStep rest: Duration) {
+        (restsUntil, stepCount) = (now.advanced(by: rest * (stepCount - 1)), 0)
+    }
+}

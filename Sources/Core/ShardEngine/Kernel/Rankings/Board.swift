@@ -403,4 +403,10 @@ final class Board {
         hasher.combine(UInt64(bitPattern: time))
         return hasher.finalize()
     }
+
+    /// Precondition: both slots have entries.
+    func sharesRank(_ slot: UInt32, with other: UInt32) -> Bool {
+        !rules.ranksAreUnique && ranking.forest.key(of: slot) == ranking.forest.key(of: other)
+            && compareFurther(slot, other) == 0
+    }
 }

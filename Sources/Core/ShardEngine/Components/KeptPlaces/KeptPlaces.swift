@@ -1,30 +1,29 @@
-package import Leaderboards
+import Leaderboards
 import RankTrees
-package import ShardModel
+import ShardModel
 
-// Only a moderator frees a place in a closed season. A player who is erased, or hidden by a rule after the closing,
-// disappears from its ranking but keeps their place in its result, so that nobody else wins the same prize.
-extension Results {
-    /// The rows of erased players at some offsets among them, the best first.
-    package func erasedPlaces(_ key: LeaderboardKey, _ selector: BoardSelector, at offsets: Range<Int>, now: Timestamp)
-        throws(Refusal) -> ErasedPlaces
-    {
-        let selected = try select(key, selector, now: now)
-        var page = selected.standings?.erasedPlaces(at: offsets) ?? ErasedPlaces()
-        page.season = selected.season?.id
-        return page
-    }
+/// Only a moderator frees a place in a closed season. A player who is erased, or hidden by a rule after the closing,
+/// disappears from its ranking but keeps their place in its result, so that nobody else wins the same prize.
+struct KeptPlaces {
+    let shard: Shard
 
     /// Plans an erasure so that it moves no place and ends no hold. It loads no season.
-    func keepPlaces(in erasure: PlayerErasure) {
+    ///
+    /// - Parameters:
+    ///   - matters: whether anything depends on a season's places
+    ///   - mattersInLevels: the same for its levels
+    ///   - mayPay: whether a season has rewards, or will have
+    func plan(
+        _ erasure: PlayerErasure, matters: (Leaderboard.SeasonSlot) -> Bool,
+        mattersInLevels: (Leaderboard.SeasonSlot) -> Bool, mayPay: (Leaderboard.SeasonSlot) -> Bool
+    ) {
         let (leaderboard, members) = (erasure.leaderboard, erasure.leaderboard.members)
-        guard let member = members.find(erasure.user) else { return noteRemoval(before: erasure) }
-        let closed = leaderboard.seasons.filter(leaderboard.keepsPlaces)
+        guard let member = members.find(erasure.user) else { return noteRemoval(before: erasure, matters: matters) }
+        let closed = leaderboard.seasons.filter(matters)
         let hiding = leaderboard.hidingByOpenReviews(of: member)
         let isBanned = members.isHidden(member) && hiding == nil
         // A partial restore closes the seasons that have paid rewards since its backup.
-        let mayPay = isBanned && leaderboard.seasons.contains { !leaderboard.rewards(of: $0.window).isEmpty }
-        guard mayPay || !closed.isEmpty else { return }
+        guard !closed.isEmpty || isBanned && leaderboard.seasons.contains(where: mayPay) else { return }
         let key = Note.erasedMember(named: members.nextPlaceholder)
         let pseudonym = members.nextPseudonym(of: erasure.user)
         var reviews = members.notes.reviews(of: erasure.user).filter { review in
@@ -34,7 +33,7 @@ extension Results {
             return erasure.changes.append { shard.setNote(Note.forfeit(of: pseudonym), [], in: leaderboard, &$0) }
         }
         erasure.changes.append { shard.note(key, ErasedMember(generation: pseudonym.generation), in: leaderboard, &$0) }
-        if closed.contains(where: leaderboard.keepsLevelPlaces) {
+        if closed.contains(where: mattersInLevels) {
             erasure.levelChanges.append(
                 keepingPlaces(as: ErasedMember(pseudonymInWhole: pseudonym.name), in: leaderboard))
         }
@@ -57,16 +56,22 @@ extension Results {
     }
 
     /// Keeps a partial restore from giving places to a player whom a moderator has removed.
-    private func noteRemoval(before erasure: PlayerErasure) {
+    private func noteRemoval(before erasure: PlayerErasure, matters: (Leaderboard.SeasonSlot) -> Bool) {
         let (leaderboard, members) = (erasure.leaderboard, erasure.leaderboard.members)
         let hash = erasure.user.withUnsafeBytes { members.table.hash(of: $0) }
         guard members.withdrawn.values.contains(hash),
-            leaderboard.seasons.contains(where: leaderboard.keepsPlaces)
+            leaderboard.seasons.contains(where: matters)
         else { return }
         let pseudonym = members.nextPseudonym(of: erasure.user)
         // An earlier erasure has left the same hash.
         if pseudonym.generation > 0 { return }
         erasure.finish(logging: 64) { shard.setNote(Note.forfeit(of: pseudonym), [], in: leaderboard, &$0) }
+    }
+
+    /// Remembers the end of the latest season that had a result and isn't kept any longer.
+    func noteDropped(until end: Timestamp, of window: String, in whole: Leaderboard, _ record: inout RecordBuilder) {
+        guard whole.lastDropped(of: window).map({ $0 < end }) ?? true else { return }
+        shard.note(Note.lastDropped(of: window), Milestone(reviewCount: whole.reviewCount, at: end), in: whole, &record)
     }
 }
 
@@ -114,6 +119,18 @@ extension Leaderboard {
     private func isAfter(_ closing: Milestone?, of season: SeasonSlot, _ opening: Milestone) -> Bool {
         closing.map { opening.reviewCount > $0.reviewCount } ?? (time(at: opening.at) >= season.closesAt)
     }
+
+    /// When the first review that hides a member was opened. Nil unless only open reviews hide them.
+    func hidingByOpenReviews(of member: UInt32) -> Milestone? {
+        guard members.marks[member] == HidingReason.review.rawValue else { return nil }
+        let first = openReviews[members.name(of: member)]?.filter(\.hides).min { $0.number < $1.number }
+        return first.map { Milestone(reviewCount: $0.number, at: $0.at) }
+    }
+
+    /// How many reviews had been opened when a season closed.
+    func reviewCount(atClosingOf slot: SeasonSlot) -> Int { self[slot.note.closing]?.reviewCount ?? 0 }
+
+    func lastDropped(of window: String) -> Timestamp? { self[Note.lastDropped(of: window)]?.at }
 }
 
 extension Members {
@@ -134,4 +151,34 @@ extension Members {
         states.erased[member] = nil
         changeNotes { $0[key] = nil }
     }
+}
+
+extension KeptPlaces: ShardComponent {
+    static var storage: [ComponentStorage] { [.notes(["G": Milestone.self, "H": ErasedMember.self, "Z": nil])] }
+    static let payer = Payer.player
+
+    func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) {
+        switch event {
+        case .closing(let whole, let slot, let wasBackfill):
+            // A backfill has no result, but its group totals also depend on which reviews came before the closing.
+            guard whole.reviewCount > 0, wasBackfill || whole.form.windowNames.contains(slot.window) else { return }
+            let closing = Milestone(reviewCount: whole.reviewCount, at: whole.time(at: record.time))
+            shard.note(slot.note.closing, closing, in: whole, &record)
+        // `Results` knows whose places matter, and calls `plan`.
+        case .erasure, .selfErasure: break
+        case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .projectErasure, .purge,
+            .rewrite, .levelClear:
+            break
+        }
+    }
+
+    func mayClose(_: Leaderboard.SeasonSlot, of _: Leaderboard, into _: inout RecordBuilder) -> Bool { true }
+    func holds(on _: Prize) -> PrizeHolds { [] }
+
+    /// A kept place names nobody.
+    func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {}
+}
+
+extension Shard {
+    var keptPlaces: KeptPlaces { KeptPlaces(shard: self) }
 }

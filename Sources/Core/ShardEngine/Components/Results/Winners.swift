@@ -1,0 +1,111 @@
+import Leaderboards
+import RankTrees
+import ShardModel
+
+/// Decides who wins what in one ranking of a season. Valid for one step of the shard.
+///
+/// A place earns the first of the season's rewards that reaches it. While another component holds that prize, the place
+/// shows no reward, and the result isn't announced.
+final class Winners {
+    let places: SeasonPlaces
+    /// Whether `place` or `settled` has met a prize that is held.
+    private(set) var hasWithheldPrize = false
+    private(set) lazy var rewards = leaderboard.rewards(of: season).won(in: places.scope)
+    private(set) lazy var promotions = Promotions(by: places)
+    private let shard: Shard
+
+    private var leaderboard: Leaderboard { places.leaderboard }
+    private var season: Leaderboard.SeasonSlot { places.season }
+    private var board: Board { places.board }
+
+    init(_ board: Board, as scope: RewardScope, ofSeasonAt index: Int, in leaderboard: Leaderboard, of shard: Shard) {
+        places = SeasonPlaces(board, as: scope, ofSeasonAt: index, in: leaderboard, kept: board.keptTotals)
+        self.shard = shard
+    }
+
+    /// Nil without a visible entry.
+    func place(of user: [UInt8]) -> SeasonResult.Place? {
+        guard let slot = places.slot(of: user), !places.ranking.isHidden(slot), let position = places.position(of: slot)
+        else { return nil }
+        var place = SeasonResult.Place(user: user, rank: position.rank, score: position.score)
+        let cohort = places.cohort(of: position.tree)
+        (place.cohort, place.league, place.claim) = (cohort?.number, cohort?.league, claim(of: user))
+        if let league = place.league {
+            let storesMoves = !season.isClosed || leaderboard[season.note.result] != nil
+            place.nextLeague = promotions?.league(of: user, after: league, at: position, storesMoves: storesMoves)
+        }
+        let earned = rewards.firstIndex {
+            $0.reaches(Rank(position.rank), ahead: position.ahead, of: position.total, league: place.league)
+                && places.reaches($0.minimumScore, position)
+        }
+        guard let earned, !withholdsPrize(of: user) else { return place }
+        place.reward = rewards[earned]
+        if let claim = place.claim { place.isUpgradable = earned < rewards.firstIndex(of: claim.reward) ?? 0 }
+        return place
+    }
+
+    var isWithheld: Bool { settled(Settlement(at: season.closesAt, cause: .closing)) == nil }
+
+    /// What an announcement says. Nil while one of its prizes is held.
+    func settled(_ settlement: Settlement) -> SettledSeason? {
+        let first = places.users(at: 0..<FeedEvent.End.firstCountMax).compactMap(place)
+        if hasWithheldPrize || withholdsPrize(of: nil) { return nil }
+        var settled = SettledSeason(
+            window: season.window, season: season.season.id, settlement, playerCount: places.playerCount, first: first)
+        settled.scope = places.scope
+        return settled
+    }
+
+    /// The first 100 claims of the best 10,000 hidden players, who have no place to show them with.
+    var hiddenClaims: [RewardPage.Winner] {
+        guard season.isClosed, !rewards.isEmpty, let hidden = board.ranking.hidden, hidden.forest.count(in: 0) > 0
+        else { return [] }
+        var (winners, count) = ([RewardPage.Winner](), 0)
+        hidden.forest.forEach(in: 0) { entry in
+            let user = board.members.name(of: board.member(of: entry.slot))
+            if let claim = claim(of: user) { winners.append(.init(user: user, claim: claim)) }
+            count += 1
+            return winners.count < 100 && count < 10_000
+        }
+        return winners
+    }
+
+    func erasedPlaces(at offsets: Range<Int>) -> ErasedPlaces {
+        var (page, count) = (ErasedPlaces(), 0)
+        guard let hidden = board.ranking.hidden, hidden.forest.count(in: 0) > 0 else { return page }
+        var slots: [UInt32] = []
+        // The overall standings list erased players by their pseudonyms.
+        let listed = places.scope == .standings ? Set(leaderboard.members.pseudonyms) : nil
+        func pseudonym(at slot: UInt32) -> [UInt8]? {
+            guard let listed else { return board.members.pseudonym(of: board.member(of: slot)) }
+            let name = board.members.name(of: board.member(of: slot))
+            return listed.contains(name) ? name : nil
+        }
+        hidden.forest.forEach(in: 0) { entry in
+            guard pseudonym(at: entry.slot) != nil else { return true }
+            if offsets.contains(count) { slots.append(entry.slot) }
+            count += 1
+            return count <= offsets.upperBound
+        }
+        if count > offsets.upperBound { page.next = offsets.upperBound }
+        page.places = slots.compactMap { slot in
+            guard let name = pseudonym(at: slot) else { return nil }
+            var place = ErasedPlaces.Place(pseudonym: name, score: board.score(of: slot))
+            place.cohort = places.ranking.forest.tree(of: slot).flatMap(places.cohort)?.number
+            (place.rank, place.isHidden) = (places.position(of: slot)?.rank, leaderboard.localMarks(of: name) != 0)
+            return place
+        }
+        return page
+    }
+
+    /// The holds of `Results` itself don't count, since settling is what ends them.
+    private func withholdsPrize(of winner: [UInt8]?) -> Bool {
+        let prize = Prize(
+            leaderboard: leaderboard, index: places.index, scope: places.scope, board: board, winner: winner)
+        guard season.isClosed, shard.prizeHolds(on: prize, besides: Results.self).contains(.held) else { return false }
+        hasWithheldPrize = true
+        return true
+    }
+
+    private func claim(of user: [UInt8]) -> Claim? { leaderboard.claim(of: user, in: season, places.scope) }
+}

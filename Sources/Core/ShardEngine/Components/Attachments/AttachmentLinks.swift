@@ -159,10 +159,10 @@ extension Leaderboard {
         return rankings.compactMap { members.attachmentLink(of: user, in: $0) }.first { $0.stamp == stamp }
     }
 
-    /// Call this before the draft's boards are swapped with the real ones.
-    func exchangeAttachments() {
+    /// Call this before the boards of these slots are swapped with those of the other side.
+    func exchangeAttachments(of slots: [SeasonSlot]) {
         guard let tags = members.states.attachments?.tags else { return }
-        for slot in exchangedSlots {
+        for slot in slots {
             members.setTag(tags[slot.name], of: slot.name.counterpart)
             members.setTag(tags[slot.name.counterpart], of: slot.name)
         }
@@ -171,7 +171,8 @@ extension Leaderboard {
 
 extension Leaderboard {
     /// The attachment's size if the score may set an entry, less the attachments that it frees.
-    func attachmentGrowth(by operation: SubmissionOperation, windows: [WindowDefinition]) throws(Refusal)
+    func attachmentGrowth(by operation: SubmissionOperation, windows: [WindowDefinition], hasDraft: Bool)
+        throws(Refusal)
         -> Int
     {
         guard let member = members.table.find(operation.user) else { return operation.attachmentByteCount }
@@ -183,7 +184,7 @@ extension Leaderboard {
             $0.snapshotsKept == nil && index(ofSeasonAt: operation.at, window: $0.name) == nil
                 && $0.season(at: operation.at) != nil
         }
-        guard !boards.isEmpty || opensSeason || draft != nil else { return 0 }
+        guard !boards.isEmpty || opensSeason || hasDraft else { return 0 }
         let replaced = boards.compactMap { board in board.slot(of: member).flatMap(board.attachmentLink(at:)) }
         return operation.attachmentByteCount - (members.states.attachments?.bytesFreed(byReleasing: replaced) ?? 0)
     }

@@ -4,7 +4,7 @@ import ShardModel
 extension Leaderboard {
     /// Swaps the draft's boards with the real ones. Members, notes and the dates of seasons stay as they are.
     func exchange(with draft: Draft, _ definition: LeaderboardDefinition, _ replays: ReplayRecord, at time: Timestamp) {
-        exchangeAttachments()
+        exchangeAttachments(of: exchangedSlots)
         let (former, drafted) = (scoring, draft.scoring)
         var scorings = seasons.map { self[$0.note.scoring] ?? ($0.isDraft ? drafted : former) }
         let (rows, playerCount) = (countedRows, allTime.count)

@@ -24,10 +24,12 @@ extension Submitter {
             throw .limitReached(what: "bytes in an attachment of this leaderboard", limit: limit)
         }
         let windows = whole.form.definition.windows
-        var growth = try whole.attachmentGrowth(by: operation, windows: windows)
+        var growth = try whole.attachmentGrowth(by: operation, windows: windows, hasDraft: whole.draft != nil)
         for part in whole.parts(of: operation.attributes) {
             let existing = shard.number(of: part, in: whole).map(shard.residentLeaderboard)
-            growth += try existing?.attachmentGrowth(by: operation, windows: windows) ?? operation.attachmentByteCount
+            growth +=
+                try existing?.attachmentGrowth(by: operation, windows: windows, hasDraft: existing?.draft != nil)
+                ?? operation.attachmentByteCount
         }
         // A score that waits frees nothing yet, and reserves a copy for each level.
         if operation.isDeferred {

@@ -1,8 +1,11 @@
 package import Leaderboards
 package import ShardModel
 
-// A season can end before its time. What is left of it in the calendar is then a season of its own: `2026-W47.2` follows
-// `2026-W47`.
+// A season ends when its leaderboard's clock passes its end, which needs no operation. It then takes only late scores,
+// until `SeasonClosing` closes it. Three commands move that moment: `endSeason` here, new dates for an event
+// (`reschedule`) and a test clock (`setClock`).
+//
+// After an early end, what is left of the season in the calendar is a season of its own: `2026-W47.2` follows `2026-W47`.
 extension Shard {
     /// Ends the running season of a window with this moment, and returns it. It is sealed like any other, after the
     /// window's grace period.

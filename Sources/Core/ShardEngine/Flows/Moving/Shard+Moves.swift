@@ -3,6 +3,11 @@ package import ShardModel
 
 // Leaderboards move between shards through the log of the shard that gets them. So followers, mirrors, backups and
 // readers of events learn of a move as of everything else. `docs/internals/moves.md` has the protocol.
+//
+// 1. The sender sorts a checkpoint by destination (`MigrationSet`), and packs each share into `Parcel`s.
+// 2. The receiver logs a parcel's bytes as they arrive, and unpacks it on another thread (`preparation`).
+// 3. `move` admits its leaderboards and its share of each `MovedTable` in one operation.
+// 4. In a division, what has changed since follows as a `Relay`, and the sender finally drops what has left.
 
 /// The slow part of a move, which the shard's owner does on another thread before.
 package struct MovePreparation: Sendable {

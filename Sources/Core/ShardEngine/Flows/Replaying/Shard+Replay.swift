@@ -2,7 +2,10 @@ internal import Leaderboards
 import ShardModel
 
 extension Shard {
-    /// Applies the payload of a data record, and compares every outcome with the recorded one.
+    /// Applies the payload of a data record, as a follower or a recovery does.
+    ///
+    /// Each operation is decoded, its leaderboards are loaded, the owner's own `apply` runs, and the outcome is compared with
+    /// the recorded one. Nothing is decided again, so no check and no lifecycle event runs here.
     ///
     /// `load` loads a leaderboard from disk. `list` only lists its pieces, for one that is to be deleted. `read`
     /// reads a sealed season. If one throws, the shard is in an undefined state and must be dropped.

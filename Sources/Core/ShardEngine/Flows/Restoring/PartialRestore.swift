@@ -1,7 +1,12 @@
 package import Leaderboards
 package import ShardModel
 
-/// The serving shard's part in a partial restore (`docs/internals/backups.md`).
+/// The serving shard's side of a partial restore (`docs/internals/backups.md`), whose client takes these `RestoreStep`s:
+///
+/// 1. It reads the project's erasures, and surveys the bans, strikes and claims of the copies that are served or deleted.
+/// 2. In a shard of the backup (`RestoreSource`), a `Reconciliation` repeats all of these.
+/// 3. It sends the result as a parcel.
+/// 4. The commit checks that the survey still holds, moves the served leaderboard to the trash, and admits the parcel.
 package struct PartialRestore {
     let shard: Shard
 

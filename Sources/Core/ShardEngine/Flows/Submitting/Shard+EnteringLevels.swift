@@ -71,22 +71,6 @@ extension Shard {
         try requireRoomForLeaderboard(in: whole.key.project, besides: others.count)
     }
 
-    /// Seals the seasons at `instant` that are due, before a run is entered.
-    ///
-    /// Otherwise the whole might still count the run, and a part not: if the whole was on disk when the season ended,
-    /// the part may have been sealed first.
-    func closeDueSeasons(of whole: Leaderboard, at instant: Timestamp, into record: inout RecordBuilder) throws(Refusal)
-    {
-        guard let next = whole.nextClosing, next <= whole.time(at: record.time) else { return }
-        for window in whole.definition.windows {
-            guard let index = whole.index(ofSeasonAt: instant, window: window.name) else { continue }
-            let slot = whole.seasons[index]
-            guard !slot.isClosed, slot.closesAt <= whole.time(at: record.time) else { continue }
-            try record.requireRoomForClosing()
-            if mayClose(slot, of: whole, into: &record) { close(slot, of: whole, into: &record) }
-        }
-    }
-
     /// The leaderboard of a part. Creates it if necessary, and updates its windows to those of the whole.
     private func resident(
         _ part: LeaderboardPart, of whole: Leaderboard, into record: inout RecordBuilder

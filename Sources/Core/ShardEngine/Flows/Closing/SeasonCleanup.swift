@@ -1,3 +1,4 @@
+import Leaderboards
 import RankTrees
 
 extension Shard {
@@ -43,5 +44,22 @@ extension Leaderboard {
             members.nextToCleanUp += 1
         }
         return names
+    }
+}
+
+/// Frees what the dropped seasons of a large leaderboard have left.
+struct SeasonCleanup: TimedWork {
+    let shard: Shard
+
+    static func due(in leaderboard: Leaderboard) -> Due? {
+        Due(nowIf: leaderboard.isCleaningUp, in: leaderboard)
+    }
+
+    func missing(for leaderboard: Leaderboard, at now: Timestamp, pinning pinned: inout [Members]) -> [MissingPiece] {
+        []
+    }
+
+    func step(in leaderboard: Leaderboard, into record: inout RecordBuilder) -> Int {
+        shard.continueCleanup(of: leaderboard, into: &record)
     }
 }

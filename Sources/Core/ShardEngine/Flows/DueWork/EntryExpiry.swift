@@ -1,3 +1,4 @@
+import Leaderboards
 import RankTrees
 import ShardModel
 
@@ -44,5 +45,26 @@ extension Shard {
         }
         record.work += min(leaderboard.members.table.slotCapacity / 64 + count / 4, Self.dueWorkMax)
         return isComplete ? count : max(count, 1)
+    }
+}
+
+/// Removes the entries of idle players, and a value store's expired values.
+struct EntryExpiry: TimedWork {
+    let shard: Shard
+
+    static func due(in leaderboard: Leaderboard) -> Due? {
+        Due(at: leaderboard.nextExpiry, in: leaderboard)
+    }
+
+    func missing(for leaderboard: Leaderboard, at now: Timestamp, pinning pinned: inout [Members]) -> [MissingPiece] {
+        // A player stays on a level while they play any other.
+        guard leaderboard.form.expires else { return [] }
+        return shard.missingWhole(shard.whole(of: leaderboard.key)).map { [$0] } ?? []
+    }
+
+    func step(in leaderboard: Leaderboard, into record: inout RecordBuilder) -> Int {
+        let count = shard.removeExpired(from: leaderboard, into: &record)
+        if count > 0, leaderboard.kind.isPart { shard.inMemory(shard.whole(of: leaderboard.key))?.recheck() }
+        return count
     }
 }

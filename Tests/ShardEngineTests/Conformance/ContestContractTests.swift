@@ -42,6 +42,23 @@ struct ContestContractTests {
         #expect(try projects.map(answers) == [[PrizeHolds()], [.held], [nil]])
     }
 
+    @Test("A request for a leaderboard or level that is only on disk fails, and the shard goes on")
+    func missingPieces() throws {
+        let project = try TestProject("game", in: TestCluster())
+        try LevelSample().fill(project)
+        let (key, harness) = (project.board, project.cluster[project.board])
+        let level = try #require(try project.shard(of: key).resident(key, at: project.now).allParts.first)
+        let selector = BoardSelector(dimension: level.dimension, value: level.value)
+        func read() throws(Refusal) {
+            _ = try harness.shard.page(key, selector, .from(offset: 0, limit: 1), metadata: false, now: project.now)
+        }
+        try project.perform(.eviction)
+        #expect(throws: Refusal.objection(.busy), performing: read)
+        _ = try harness.loading { $0.missingWhole(key).map { [$0] } ?? [] }
+        #expect(throws: Refusal.objection(.busy), performing: read)
+        #expect(try project.entry(of: TestProject.ann, in: key, selector) != nil)
+    }
+
     @Test("A step that needs a level from disk fails its request, and succeeds once the level is loaded")
     func missingLevel() throws {
         let project = try TestProject("game", in: TestCluster())

@@ -69,13 +69,14 @@ extension Results {
         shard.setNote(withheld.key, withheld.encoded, in: whole, &record)
     }
 
-    /// Leaves it held while another component holds a prize, since its event comes only once. Precondition: the season is in memory.
+    /// Leaves it held while another component holds a prize, since its event comes only once. So it does if the season
+    /// is only on disk.
     func settleResult(
         ofSeasonAt index: Int, by cause: Settlement.Cause, in leaderboard: Leaderboard, into record: inout RecordBuilder
     ) {
         let slot = leaderboard.seasons[index]
         guard let winners = winners(of: .leaderboard, inSeasonAt: index, of: leaderboard, at: record.time) else {
-            preconditionFailure("the season must be loaded first")
+            return withhold(.leaderboard, of: slot, in: leaderboard, &record)
         }
         guard let settled = winners.settled(Settlement(at: leaderboard.time(at: record.time), cause: cause)) else {
             if cause == .moderator { return }

@@ -123,14 +123,14 @@ package final class Shard {
 
     // MARK: Finding a leaderboard
 
-    /// Precondition: the leaderboard is loaded, if it exists.
+    /// Throws `.busy` if the leaderboard is only on disk.
     func resident(_ key: LeaderboardKey, at now: Timestamp) throws(Refusal) -> Leaderboard {
         let leaderboard: Leaderboard
         if let known = recent.find(key) {
             leaderboard = known
         } else {
             guard let number = numbers[key] else { throw .unknownLeaderboard }
-            leaderboard = residentLeaderboard(number)
+            leaderboard = try loaded(number)
             guard leaderboard.kind.isAddressable else { throw .unknownLeaderboard }
             recent.add(leaderboard)
         }

@@ -20,7 +20,7 @@ extension Shard {
             throw .unknownWindow
         }
         if whole.form.definition.runDimensions.contains(dimension) {
-            let part = partNumber(of: selector, in: whole).map(residentLeaderboard)
+            let part = try partNumber(of: selector, in: whole).map(loaded)
             return try self.view(of: whole, in: part, whole.naming(selector, now: now), now: now)
         }
         view.dimension = index

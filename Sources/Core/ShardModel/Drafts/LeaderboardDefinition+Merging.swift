@@ -4,9 +4,10 @@ extension LeaderboardDefinition {
     /// A three-way merge: this definition with the changes from `base` to `draft`. Its own changes since `base` win.
     package func merging(_ draft: LeaderboardDefinition, since base: LeaderboardDefinition) -> LeaderboardDefinition {
         var merged = self
-        func take<Value: Equatable>(_ path: WritableKeyPath<LeaderboardDefinition, Value>) {
-            if self[keyPath: path] == base[keyPath: path] { merged[keyPath: path] = draft[keyPath: path] }
+        for property in DefinitionField.allCases.flatMap(\.properties) where property.isEqual(self, base) {
+            property.copy(draft, &merged)
         }
+        // The rest merges more finely where both sides have changed a field.
         (merged.columns, merged.tie) = (draft.columns, draft.tie)
         for (index, (own, old)) in zip(columns, base.columns).enumerated() {
             if own.minimum != old.minimum { merged.columns[index].minimum = own.minimum }
@@ -17,18 +18,9 @@ extension LeaderboardDefinition {
             draft.contest.groups, since: base.contest.groups, by: \.dimension)
         merged.contest.builds.refused = contest.builds.refused.merging(
             draft.contest.builds.refused, since: base.contest.builds.refused, by: \.self)
-        take(\.title)
-        take(\.notations)
-        for dimension in dimensions { take(\.allowedValues[dimension]) }
-        take(\.attachmentByteCountMax)
-        take(\.expiry.idleDays)
-        take(\.expiry.seasonsKept)
-        take(\.contest.builds.isRequired)
-        take(\.contest.rewards)
-        take(\.contest.claimHold)
-        take(\.contest.standings)
-        take(\.contest.runs)
-        take(\.contest.tournament)
+        for dimension in dimensions where allowedValues[dimension] == base.allowedValues[dimension] {
+            merged.allowedValues[dimension] = draft.allowedValues[dimension]
+        }
         if let own = contest.tournament, let new = draft.contest.tournament, let old = base.contest.tournament {
             merged.contest.tournament = own.merging(new, since: old)
         }
@@ -37,21 +29,15 @@ extension LeaderboardDefinition {
 
     /// The API's names of the fields that differ without showing in a comparison of rankings.
     package func otherFieldsChanged(by new: LeaderboardDefinition) -> [String] {
-        let fields: [(name: String, isSame: Bool)] = [
-            ("title", title == new.title),
-            ("format", notations.compactMapValues(\.format) == new.notations.compactMapValues(\.format)),
-            ("unit", notations.compactMapValues(\.unit) == new.notations.compactMapValues(\.unit)),
-            ("dimensions", allowedValues == new.allowedValues),
-            ("max_attachment_bytes", attachmentByteCountMax == new.attachmentByteCountMax),
-            ("rewards", contest.rewards == new.contest.rewards),
-            ("hold_claims", contest.claimHold == new.contest.claimHold),
-            ("tournament", contest.tournament == new.contest.tournament),
-            ("groups", contest.groups == new.contest.groups),
-            ("standings", contest.standings == new.contest.standings),
-            ("runs", contest.runs == new.contest.runs),
-            ("expire", expiry.idleDays == new.expiry.idleDays && expiry.seasonsKept == new.expiry.seasonsKept),
-        ]
-        return fields.filter { !$0.isSame }.map(\.name)
+        DefinitionField.allCases.flatMap { field -> [String] in
+            guard field == .columns else {
+                return field.decidesRankings || field.properties.allSatisfy { $0.isEqual(self, new) }
+                    ? [] : [field.rawValue]
+            }
+            let hasFormats = notations.compactMapValues(\.format) == new.notations.compactMapValues(\.format)
+            let hasUnits = notations.compactMapValues(\.unit) == new.notations.compactMapValues(\.unit)
+            return (hasFormats ? [] : ["format"]) + (hasUnits ? [] : ["unit"])
+        }
     }
 
     /// The names of the windows that only one definition has, or whose seasons differ.

@@ -1,4 +1,5 @@
 import Formats
+import Leaderboards
 
 /// What has to change so that one definition becomes another.
 struct BoardDifference {
@@ -16,20 +17,21 @@ struct BoardDifference {
     ///   - old: as the node writes it, with all members
     ///   - new: the same
     init(from old: JSONValue, to new: JSONValue) {
-        columns(old[list: "columns"], new[list: "columns"])
-        compare("tie", old[field: "tie"], new[field: "tie"], isPossible: false)
-        dimensions(old[list: "dimensions"], new[list: "dimensions"])
-        windows(old[list: "windows"], new[list: "windows"])
-        for name in ["idle_days", "seasons_kept"] {
-            compare(
-                "expire.\(name)", old[field: "expire"][field: name], new[field: "expire"][field: name], isPossible: true
-            )
-        }
-        tournament(old[field: "tournament"], new[field: "tournament"])
-        for name in [
-            "title", "builds", "rewards", "hold_claims", "groups", "standings", "runs", "max_attachment_bytes",
-        ] {
-            compare(name, old[field: name], new[field: name], isPossible: true)
+        for field in DefinitionField.allCases {
+            let name = field.rawValue
+            switch field {
+            case .columns: columns(old[list: name], new[list: name])
+            case .dimensions: dimensions(old[list: name], new[list: name])
+            case .windows: windows(old[list: name], new[list: name])
+            case .tournament: tournament(old[field: name], new[field: name])
+            case .expire:
+                for member in field.properties.compactMap(\.member) {
+                    compare(
+                        "\(name).\(member)", old[field: name][field: member], new[field: name][field: member],
+                        isPossible: true)
+                }
+            default: compare(name, old[field: name], new[field: name], isPossible: field != .tie)
+            }
         }
     }
 

@@ -22,7 +22,7 @@ extension DefinitionFields {
 
     private func groups(_ groups: inout [GroupRule], _ dimensions: References) {
         let list = FormBinder.List(
-            field: "groups", title: "Group ranking", countMax: LeaderboardDefinition.dimensionCountMax,
+            field: fieldName(.groups), title: "Group ranking", countMax: LeaderboardDefinition.dimensionCountMax,
             blanks: [("Add a group ranking", GroupRule(dimension: dimensions.first?.1 ?? ""))])
         form.card("Clans and groups", "Rank clans, countries or other groups by their members’ scores.") {
             form.list(list, &groups) { group, _ in
@@ -42,7 +42,7 @@ extension DefinitionFields {
     ) {
         let keepsCohorts = exists && tournament?.cohortSize != nil
         let list = FormBinder.List(
-            field: "tournament", title: "Tournament", isFixed: keepsCohorts,
+            field: fieldName(.tournament), title: "Tournament", isFixed: keepsCohorts,
             blanks: [("Add a tournament", Tournament(window: windows.first?.1 ?? ""))])
         form.card("Tournament", "Run each season as a tournament. All limits are optional.") {
             form.optional(list, &tournament) { rules in
@@ -106,7 +106,7 @@ extension DefinitionFields {
         // Otherwise the prize would go to whoever plays the shortest level.
         blank.dimension = contest.standings?.dimension
         let list = FormBinder.List(
-            field: "rewards", title: "Reward", countMax: Reward.countMax, blanks: [("Add a reward", blank)])
+            field: fieldName(.rewards), title: "Reward", countMax: Reward.countMax, blanks: [("Add a reward", blank)])
         form.card("Rewards", "Players get the first reward they qualify for, so list the best first.") {
             form.list(list, &contest.rewards) { reward, _ in
                 form.input("name", "Name", &reward.name, .plain)
@@ -124,7 +124,8 @@ extension DefinitionFields {
             }
             form.shown(if: !contest.rewards.isEmpty) {
                 form.wide {
-                    form.select("hold_claims", "Rewards can be claimed", &contest.claimHold, BoardRules.claimHolds)
+                    form.select(
+                        fieldName(.claimHold), "Rewards can be claimed", &contest.claimHold, BoardRules.claimHolds)
                 }
             }
             return contest.rewards.map(\.name)

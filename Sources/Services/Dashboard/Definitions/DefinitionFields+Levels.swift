@@ -8,7 +8,7 @@ extension DefinitionFields {
     func standings(_ standings: inout StandingsRule?, _ levels: References) {
         if levels.isEmpty, standings == nil { return }
         let list = FormBinder.List(
-            field: "standings", title: "Standings",
+            field: fieldName(.standings), title: "Standings",
             blanks: [("Add overall standings", StandingsRule(dimension: levels.first?.1 ?? ""))])
         form.card("Overall standings", "Rank players across all levels. In a sum, those who skip a level rank behind.")
         {

@@ -3,7 +3,7 @@ import PageParts
 
 extension DefinitionFields {
     func runs(_ rule: inout RunRule?, _ windows: References) {
-        let list = FormBinder.List(field: "runs", title: "Run tickets", blanks: [("Turn on runs", RunRule())])
+        let list = FormBinder.List(field: fieldName(.runs), title: "Run tickets", blanks: [("Turn on runs", RunRule())])
         form.card("Verified runs", "Give each run a ticket and a seed, and check the best before they are ranked.") {
             form.optional(list, &rule) { rule in
                 form.toggle("required", "Tickets are", &rule.isRequired, off: "optional", on: "required")

@@ -5,7 +5,8 @@ extension DefinitionFields {
     /// Returns the windows that tournaments and rewards can use.
     func seasons(_ windows: inout [WindowDefinition]) -> References {
         let list = FormBinder.List(
-            field: "windows", title: "Window", countMax: LeaderboardDefinition.windowCountMax, blanks: blankWindows)
+            field: fieldName(.windows), title: "Window", countMax: LeaderboardDefinition.windowCountMax,
+            blanks: blankWindows)
         let warning = exists ? " Removing a window hides its past seasons." : ""
         var keys: [String] = []
         let introduction = "Each season starts with an empty ranking. Tournaments and rewards need seasons or an event."

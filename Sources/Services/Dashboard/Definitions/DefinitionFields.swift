@@ -21,7 +21,7 @@ struct DefinitionFields {
                 form.input("id", "ID", &id, .plain, hint: "Letters, digits and _-.: without spaces.")
             }
             if !exists, let problem = NewBoard.problem(withID: id) { form.fail("id", problem) }
-            form.input("title", "Title", &definition.title, FieldFormat.plain.optional)
+            form.input(fieldName(.title), "Title", &definition.title, FieldFormat.plain.optional)
             return [definition.title ?? id]
         }
         let stored = definition.notations[0]
@@ -46,7 +46,7 @@ struct DefinitionFields {
             form.toggle(
                 "build_required", "Game build", &definition.contest.builds.isRequired, off: "optional", on: "required")
             limit(
-                "max_attachment_bytes", "Attachment limit in bytes", &definition.attachmentByteCountMax,
+                fieldName(.attachmentLimit), "Attachment limit in bytes", &definition.attachmentByteCountMax,
                 hint: "For replays and ghosts. The default is 1 MiB. Enter 0 to turn them off.")
             let size = definition.attachmentByteCountMax ?? 1 << 20
             return [
@@ -58,7 +58,7 @@ struct DefinitionFields {
 
     private func retention(_ expiry: inout Expiry, hasSeasons: Bool) {
         form.card("Retention", "Leave blank to keep everything. Expired data is permanently deleted.") {
-            form.scope = ("expire-", "expire.")
+            form.scope = (fieldName(.expire) + "-", fieldName(.expire) + ".")
             defer { form.scope = ("", "") }
             limit("idle_days", "Remove inactive players after", &expiry.idleDays, hint: "Days without a score.")
             form.conditional {
@@ -72,6 +72,8 @@ struct DefinitionFields {
             ]
         }
     }
+
+    func fieldName(_ field: DefinitionField) -> String { field.rawValue }
 
     func limit(_ field: String, _ label: String, _ value: inout Int?, hint: String? = nil) {
         form.input(field, label, &value, FieldFormat.count.optional, hint: hint)
@@ -95,11 +97,11 @@ struct DefinitionFields {
     private func scores(_ definition: inout LeaderboardDefinition, isOpen: Bool) {
         var rows = definition.columns.enumerated().map { ($1, definition.notations[$0]) }
         let list = FormBinder.List<(Column, Notation?)>(
-            field: "columns", title: "Column", countMax: Score.columnCountMax, isFixed: exists,
+            field: fieldName(.columns), title: "Column", countMax: Score.columnCountMax, isFixed: exists,
             blanks: [("Add a column", (Template.points, nil))])
         form.card("Scores", "Players are ranked by the first column. Other columns break ties.", isOpen: isOpen) {
             form.list(list, &rows) { row, _ in column(&row.0, &row.1) }
-            form.locked(if: exists) { form.select("tie", "Ties", &definition.tie, Self.ties) }
+            form.locked(if: exists) { form.select(fieldName(.tie), "Ties", &definition.tie, Self.ties) }
             return rows.map { "\($0.0.name), \($0.0.order == .ascending ? "lowest" : "highest") first" }
         }
         (definition.columns, definition.notations) = (rows.map(\.0), [:])
@@ -147,7 +149,8 @@ struct DefinitionFields {
         if exists, rows.isEmpty { return ([], []) }
         var keys: [String] = []
         let list = FormBinder.List(
-            field: "dimensions", title: "Dimension", countMax: LeaderboardDefinition.dimensionCountMax, isFixed: exists,
+            field: fieldName(.dimensions), title: "Dimension", countMax: LeaderboardDefinition.dimensionCountMax,
+            isFixed: exists,
             blanks: [("Add a dimension", (name: "country", isOfRun: false, values: [String]?.none))])
         let introduction = "Each value of a dimension, such as a country, clan or track, has its own ranking."
         form.card("Dimensions", introduction, isOpen: !exists && !rows.isEmpty) {

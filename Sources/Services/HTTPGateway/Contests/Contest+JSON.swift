@@ -1,25 +1,12 @@
 import Formats
 import Leaderboards
 
-extension Contest {
-    /// Only the rules that it has.
-    var members: [JSONValue.Member] {
-        let rule: JSONValue = ["refused": .strings(builds.refused), "required": .boolean(builds.isRequired)]
-        let all: [(name: String, value: JSONValue?)] = [
-            ("builds", builds == BuildRule() ? nil : rule),
-            ("tournament", tournament?.json),
-            ("rewards", rewards.isEmpty ? nil : .array(rewards.map(\.json))),
-            ("hold_claims", claimHold.map { word($0, DefinitionWords.claimHolds) }),
-            ("groups", groups.isEmpty ? nil : .array(groups.map(\.json))),
-            ("standings", standings?.json),
-            ("runs", runs?.json),
-        ]
-        return all.compactMap { name, value in value.map { JSONValue.Member(name, $0) } }
-    }
+extension BuildRule {
+    var json: JSONValue { ["refused": .strings(refused), "required": .boolean(isRequired)] }
 }
 
 extension Tournament {
-    fileprivate var json: JSONValue {
+    var json: JSONValue {
         var json: JSONValue = ["window": .string(window), "join_required": .boolean(needsJoining)]
         for (name, limit) in Self.limits { json = json.adding(name, .count(self[keyPath: limit])) }
         return json.adding("match", .optional(match)).adding("leagues", leagues?.json ?? .null)
@@ -51,7 +38,7 @@ extension Reward {
 }
 
 extension GroupRule {
-    fileprivate var json: JSONValue {
+    var json: JSONValue {
         [
             "dimension": .string(dimension), "score": word(isAverage, DefinitionWords.groupScores), "top": .count(top),
             "switching": word(switchesNextSeason, DefinitionWords.switchings),
@@ -60,14 +47,14 @@ extension GroupRule {
 }
 
 extension StandingsRule {
-    fileprivate var json: JSONValue {
+    var json: JSONValue {
         let json: JSONValue = ["dimension": .string(dimension), "by": word(points != nil, DefinitionWords.standings)]
         return json.adding("points", points.map { .array($0.map(JSONValue.count)) })
     }
 }
 
 extension RunRule {
-    fileprivate var json: JSONValue {
+    var json: JSONValue {
         let json: JSONValue = ["required": .boolean(isRequired), "seed": word(seed, DefinitionWords.seeds)]
         return json.adding("window", window.map(JSONValue.string)).adding("ticket_seconds", .count(ticketSeconds))
             .adding("verify", verification?.json)

@@ -3,33 +3,16 @@ import Leaderboards
 import ShardModel
 import UseCases
 
+// The rules of a contest in a definition.
 extension ObjectReader {
-    /// Takes the fields of a contest out of those of a definition, whose windows and dimensions were read before.
-    func readContest(into definition: inout LeaderboardDefinition) {
-        let window = definition.usualBoard.window ?? ""
-        let type = definition.columns.first?.type ?? .decimal
-        definition.contest.builds = object("builds") { $0.builds() } ?? BuildRule()
-        definition.contest.tournament = object("tournament") { $0.tournament(in: window, type) }
-        let rewardWindow = definition.contest.tournament?.window ?? window
-        definition.contest.rewards = objects("rewards", countMax: Reward.countMax) { $0.reward(in: rewardWindow, type) }
-        definition.contest.claimHold = choice("hold_claims", DefinitionWords.claimHolds)
-        definition.contest.groups = objects("groups", countMax: LeaderboardDefinition.dimensionCountMax) { $0.group() }
-        let levels = definition.runDimensions.count == 1 ? definition.runDimensions.first : nil
-        definition.contest.standings = object("standings") { $0.standings(across: levels) }
-        definition.contest.runs = object("runs") { $0.runs(in: window) }
-        if definition.cohortWindow != nil, !definition.dimensions.contains(Tournament.cohortDimension) {
-            definition.dimensions.append(Tournament.cohortDimension)
-        }
-    }
-
-    private func builds() -> BuildRule {
+    func builds() -> BuildRule {
         var rule = BuildRule()
         rule.refused = texts("refused", countMax: BuildRule.countMax)
         rule.isRequired = flag("required")
         return rule
     }
 
-    private func tournament(in window: String, _ type: Column.ValueType) -> Tournament {
+    func tournament(in window: String, _ type: Column.ValueType) -> Tournament {
         var rules = Tournament(window: text("window") ?? window)
         rules.needsJoining = flag("join_required")
         for (name, limit) in Tournament.limits { rules[keyPath: limit] = integer(name) }
@@ -48,7 +31,7 @@ extension ObjectReader {
         return leagues
     }
 
-    private func reward(in window: String, _ type: Column.ValueType) -> Reward {
+    func reward(in window: String, _ type: Column.ValueType) -> Reward {
         var reward = Reward(name: requiredText("name") ?? "", window: text("window") ?? window)
         reward.rank = integer("rank")
         // A number that is out of range stays so.
@@ -62,7 +45,7 @@ extension ObjectReader {
         return reward
     }
 
-    private func group() -> GroupRule {
+    func group() -> GroupRule {
         var rule = GroupRule(dimension: requiredText("dimension") ?? "")
         rule.isAverage = choice("score", DefinitionWords.groupScores) ?? false
         rule.top = integer("top")
@@ -70,7 +53,7 @@ extension ObjectReader {
         return rule
     }
 
-    private func standings(across usual: String?) -> StandingsRule {
+    func standings(across usual: String?) -> StandingsRule {
         let dimension = text("dimension") ?? usual ?? ""
         let points = list("points", countMax: StandingsRule.placeCountMax)?.compactMap { name, value in
             required(integer(value, at: name), at: name)
@@ -80,7 +63,7 @@ extension ObjectReader {
         return StandingsRule(dimension: dimension, points: isByPoints ? points ?? [] : nil)
     }
 
-    private func runs(in window: String) -> RunRule {
+    func runs(in window: String) -> RunRule {
         var rule = RunRule()
         rule.isRequired = flag("required")
         rule.seed = choice("seed", DefinitionWords.seeds) ?? rule.seed

@@ -8,18 +8,27 @@ extension LeaderboardDefinition {
     var json: JSONValue { .object(members) }
 
     fileprivate var members: [JSONValue.Member] {
-        var members: [JSONValue.Member] = [
-            JSONValue.Member("columns", .array(columns.indices.map(json(ofColumn:)))),
-            JSONValue.Member("tie", word(tie, DefinitionWords.ties)),
-            JSONValue.Member("windows", .array(windows.map(\.json))),
-            JSONValue.Member("dimensions", .array(dimensions.map(json(ofDimension:)))),
-        ]
-        if let title { members.insert(JSONValue.Member("title", .string(title)), at: 0) }
-        if !expiry.isEmpty { members.append(JSONValue.Member("expire", expiry.json)) }
-        if let limit = attachmentByteCountMax {
-            members.append(JSONValue.Member("max_attachment_bytes", .integer(limit)))
+        DefinitionField.allCases.compactMap { field in json(of: field).map { JSONValue.Member(field.rawValue, $0) } }
+    }
+
+    /// Nil for a rule that it doesn't have.
+    private func json(of field: DefinitionField) -> JSONValue? {
+        switch field {
+        case .title: title.map(JSONValue.string)
+        case .columns: .array(columns.indices.map(json(ofColumn:)))
+        case .tie: word(tie, DefinitionWords.ties)
+        case .windows: .array(windows.map(\.json))
+        case .dimensions: .array(dimensions.map(json(ofDimension:)))
+        case .expire: expiry.isEmpty ? nil : expiry.json
+        case .attachmentLimit: attachmentByteCountMax.map { JSONValue.integer($0) }
+        case .builds: contest.builds == BuildRule() ? nil : contest.builds.json
+        case .tournament: contest.tournament?.json
+        case .rewards: contest.rewards.isEmpty ? nil : .array(contest.rewards.map(\.json))
+        case .claimHold: contest.claimHold.map { word($0, DefinitionWords.claimHolds) }
+        case .groups: contest.groups.isEmpty ? nil : .array(contest.groups.map(\.json))
+        case .standings: contest.standings?.json
+        case .runs: contest.runs?.json
         }
-        return members + contest.members
     }
 
     private func json(ofColumn index: Int) -> JSONValue {
@@ -65,7 +74,9 @@ extension JSONValue {
 }
 
 extension Expiry {
-    fileprivate var json: JSONValue { ["idle_days": .count(idleDays), "seasons_kept": .count(seasonsKept)] }
+    fileprivate var json: JSONValue {
+        .object(Self.limits.map { JSONValue.Member($0.name, .count(self[keyPath: $0.path])) })
+    }
 }
 
 extension Column {

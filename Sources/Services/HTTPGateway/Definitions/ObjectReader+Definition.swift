@@ -37,23 +37,11 @@ extension ObjectReader {
     /// Returns the id, if the document has one, and the definition. Both are valid only if there are no findings.
     func leaderboard() -> (id: String?, definition: LeaderboardDefinition) {
         let id = text("id")
-        let listed = list("columns", countMax: Score.columnCountMax)
-        let columns = listed?.map { name, value in object(value, at: name) { $0.column(isOnly: listed?.count == 1) } }
-        var definition = LeaderboardDefinition(
-            columns: columns?.map { $0.column } ?? [Self.defaultColumn],
-            tie: choice("tie", DefinitionWords.ties) ?? .first,
-            windows: objects("windows", countMax: LeaderboardDefinition.windowCountMax) { $0.window() })
-        for (name, value) in list("dimensions", countMax: LeaderboardDefinition.dimensionCountMax) ?? [] {
-            guard case (let dimension?, let describesRun, let values) = dimension(value, at: name) else { continue }
-            definition.dimensions.append(dimension)
-            definition.allowedValues[dimension] = values
-            if describesRun { definition.runDimensions.insert(dimension) }
+        var definition = LeaderboardDefinition(columns: [Self.defaultColumn])
+        for field in DefinitionField.allCases { read(field, into: &definition) }
+        if definition.cohortWindow != nil, !definition.dimensions.contains(Tournament.cohortDimension) {
+            definition.dimensions.append(Tournament.cohortDimension)
         }
-        definition.title = text("title")
-        definition.attachmentByteCountMax = integer("max_attachment_bytes")
-        for (index, part) in (columns ?? []).enumerated() { definition.notations[index] = part.notation }
-        definition.expiry = object("expire") { $0.expiry() } ?? Expiry()
-        readContest(into: &definition)
         // Clients send the response of a dry run back as a definition.
         _ = take("warnings")
         refuseRest()
@@ -76,6 +64,46 @@ extension ObjectReader {
         var definition = ObjectReader(current.json.merged(with: patch), findings).leaderboard().definition
         definition.keepSpelling(of: current)
         return definition
+    }
+
+    /// A field's defaults depend on the fields before it.
+    private func read(_ field: DefinitionField, into definition: inout LeaderboardDefinition) {
+        let (name, window) = (field.rawValue, definition.usualBoard.window ?? "")
+        let type = definition.columns.first?.type ?? .decimal
+        switch field {
+        case .title: definition.title = text(name)
+        case .columns:
+            guard let listed = list(name, countMax: Score.columnCountMax) else { return }
+            let columns = listed.map { name, value in object(value, at: name) { $0.column(isOnly: listed.count == 1) } }
+            definition.columns = columns.map { $0.column }
+            for (index, read) in columns.enumerated() { definition.notations[index] = read.notation }
+        case .tie: definition.tie = choice(name, DefinitionWords.ties) ?? .first
+        case .windows:
+            definition.windows = objects(name, countMax: LeaderboardDefinition.windowCountMax) { $0.window() }
+        case .dimensions:
+            for (name, value) in list(name, countMax: LeaderboardDefinition.dimensionCountMax) ?? [] {
+                guard case (let dimension?, let describesRun, let values) = dimension(value, at: name) else { continue }
+                definition.dimensions.append(dimension)
+                definition.allowedValues[dimension] = values
+                if describesRun { definition.runDimensions.insert(dimension) }
+            }
+        case .expire: definition.expiry = object(name) { $0.expiry() } ?? Expiry()
+        case .attachmentLimit: definition.attachmentByteCountMax = integer(name)
+        case .builds: definition.contest.builds = object(name) { $0.builds() } ?? BuildRule()
+        case .tournament:
+            definition.contest.tournament = object(name) { $0.tournament(in: window, type) }
+        case .rewards:
+            let window = definition.contest.tournament?.window ?? window
+            definition.contest.rewards = objects(name, countMax: Reward.countMax) { $0.reward(in: window, type) }
+        case .claimHold: definition.contest.claimHold = choice(name, DefinitionWords.claimHolds)
+        case .groups:
+            definition.contest.groups = objects(name, countMax: LeaderboardDefinition.dimensionCountMax) { $0.group() }
+        case .standings:
+            let levels = definition.runDimensions.count == 1 ? definition.runDimensions.first : nil
+            definition.contest.standings = object(name) { $0.standings(across: levels) }
+        case .runs:
+            definition.contest.runs = object(name) { $0.runs(in: window) }
+        }
     }
 
     /// A single column needs no name.
@@ -125,7 +153,11 @@ extension ObjectReader {
         }
     }
 
-    private func expiry() -> Expiry { Expiry(idleDays: integer("idle_days"), seasonsKept: integer("seasons_kept")) }
+    private func expiry() -> Expiry {
+        var expiry = Expiry()
+        for (name, path) in Expiry.limits { expiry[keyPath: path] = integer(name) }
+        return expiry
+    }
 
     private func window() -> WindowDefinition? {
         let name = requiredText("name")

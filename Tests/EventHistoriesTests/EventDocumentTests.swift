@@ -29,7 +29,7 @@ struct EventDocumentTests {
                 window: "weekly", season: "2026-W52", accepted: true, score: Score([.integer(8)]), rank: Rank(1),
                 previousRank: nil)
         ]
-        let run = FeedEvent.Run(
+        let run = FeedEvent.Scored(
             user: Array("ann \"a\"".utf8), submitted: Score([.integer(8)]),
             reachedAt: Timestamp(rfc3339: "2026-12-24T17:00:00Z")!, outcome: outcome,
             metadata: Array(#"{"car":1}"#.utf8),

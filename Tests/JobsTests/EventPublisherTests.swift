@@ -34,7 +34,7 @@ struct EventPublisherTests {
             shard: shard, after: nil, place: ShardPoint(position: .start, number: 1, hash: .zero, epoch: 1))
         var outcome = SubmissionOutcome(status: .accepted)
         outcome.score = Score([.integer(7)])
-        let run = FeedEvent.Run(user: Array("ann".utf8), submitted: outcome.score, reachedAt: now, outcome: outcome)
+        let run = FeedEvent.Scored(user: Array("ann".utf8), submitted: outcome.score, reachedAt: now, outcome: outcome)
         part.events = (0...scoreCount).map { index in
             let type: EventType = index < scoreCount ? .scoreChanged : .leaderboardDeleted
             let id = EventID(shard: shard, record: 1, operation: index, type: type, board: 0, chain: 0)

@@ -43,7 +43,7 @@ final class TwoProjects: LeaderboardService, EventOutlet {
         batch.submissions = [submission]
         for (index, key) in keys.enumerated() {
             let outcome = try submit(batch, project: key.project, upload: nil)[0].outcome.get()
-            let run = FeedEvent.Run(
+            let run = FeedEvent.Scored(
                 user: Array(user.utf8), submitted: submission.score, reachedAt: now, outcome: outcome)
             let id = EventID(shard: shard.id, record: number, operation: index, type: .scoreChanged, board: 0, chain: 0)
             part.events.append(FeedEvent(id: id, at: now, key: key, content: .score(run)))

@@ -16,7 +16,7 @@ private func part(_ shard: UInt16, _ record: UInt64, _ projects: [String]) -> Fe
     var part = FeedPart(shard: ShardID(shard), after: record == 1 ? nil : point(record - 1), place: point(record))
     var outcome = SubmissionOutcome(status: .accepted)
     (outcome.score, outcome.rank) = (Score([.integer(1)]), Rank(1))
-    let run = FeedEvent.Run(user: [97], submitted: outcome.score, reachedAt: noon, outcome: outcome)
+    let run = FeedEvent.Scored(user: [97], submitted: outcome.score, reachedAt: noon, outcome: outcome)
     part.events = projects.enumerated().map { index, project in
         let id = EventID(
             shard: ShardID(shard), record: record, operation: index, type: .scoreChanged, board: 0, chain: 1)

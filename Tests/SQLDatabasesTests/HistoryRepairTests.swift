@@ -25,7 +25,7 @@ extension SQLHistory {
             var outcome = SubmissionOutcome(status: .accepted)
             outcome.score = Score([.integer(1)])
             if record > 4 { outcome.previousScore = outcome.score }
-            let run = FeedEvent.Run(user: user, submitted: outcome.score, reachedAt: at, outcome: outcome)
+            let run = FeedEvent.Scored(user: user, submitted: outcome.score, reachedAt: at, outcome: outcome)
             let type: EventType = record == 1 ? .leaderboardCreated : .scoreChanged
             let id = EventID(shard: shard, record: record, operation: 0, type: type, board: 0, chain: chain)
             part.events.append(

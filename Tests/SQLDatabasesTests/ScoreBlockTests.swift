@@ -18,7 +18,7 @@ private func example(_ record: Int, _ operation: Int, seed: Int) -> FeedEvent {
     outcome.score = Score([seed % 5 == 0 ? .decimal(Double(seed) / -7000) : .integer(.max >> (seed % 64))])
     outcome.rank = Rank(1 + seed % 1000)
     let user = seed % 11 == 0 ? names[seed % names.count] : "u\(seed % 500)"
-    var run = FeedEvent.Run(user: Array(user.utf8), submitted: outcome.score, reachedAt: noon, outcome: outcome)
+    var run = FeedEvent.Scored(user: Array(user.utf8), submitted: outcome.score, reachedAt: noon, outcome: outcome)
     if seed % 3 == 0 { run.metadata = Array(#"{"fuel":"\#(seed)% 🏁"}"#.utf8) }
     let type: EventType = seed % 37 == 0 ? .leaderChanged : seed % 13 == 0 ? .scoreKept : .scoreChanged
     var id = EventID(

@@ -20,7 +20,7 @@ struct DimensionValueTests {
 
     init() {
         var settings = ShardSettings()
-        settings.partCountMax = 2
+        settings.levelCountMax = 2
         let definition = LeaderboardDefinition(
             columns: [Examples.column("points", .integer, .descending, .sum)],
             windows: [WindowDefinition(name: "day", schedule: .every(.daily))], dimensions: ["clan", "car"],

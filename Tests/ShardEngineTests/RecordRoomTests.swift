@@ -132,7 +132,7 @@ struct RecordRoomTests {
         let harness = harness(windowCount: 0)
         let name = Array(user(0).utf8)
         try submit((0..<260).map { run(of: user(0), $0) }, to: harness)
-        let parts = harness.shard.partNumbers(of: try #require(harness.shard.inMemory(key)))
+        let parts = harness.shard.levelNumbers(of: try #require(harness.shard.inMemory(key)))
         func all() -> [Leaderboard] { parts.map(harness.shard.residentLeaderboard) }
         for isHidden in [true, false] {
             let count = try attempts(in: harness) { shard, record throws(Refusal) in

@@ -142,7 +142,7 @@ struct RestingTests {
         for level in 0..<count { try harness.enter("ann", 1, attributes: [("track", "t\(level)")]) }
         harness.commit()
         let shard = harness.shard
-        let parts = shard.partNumbers(of: try shard.resident(Examples.key, at: harness.now))
+        let parts = shard.levelNumbers(of: try shard.resident(Examples.key, at: harness.now))
         func unfoldedCount() -> Int { parts.count { !shard.residentLeaderboard($0).isResting } }
         settle(harness)
         #expect(unfoldedCount() == 0)

@@ -191,7 +191,7 @@ final class WebhookSenderTests: Sendable {
             (outcome.previousRank, outcome.rank, outcome.isHidden) = (
                 move.from.map { Rank($0) }, Rank(move.to), move.isHidden
             )
-            let run = FeedEvent.Run(
+            let run = FeedEvent.Scored(
                 user: Array("ann".utf8), submitted: outcome.score, reachedAt: clock.now(), outcome: outcome)
             let id = EventID(shard: shard, record: 1, operation: place, type: .scoreChanged, board: 0, chain: 0)
             return FeedEvent(

@@ -140,7 +140,7 @@ extension Components: ShardHooks {
     static func didChange(_ leaderboard: Leaderboard, in shard: Shard) {
         if leaderboard.isPlainSet { return }
         shard.dimensionValues.noteChange(of: leaderboard)
-        if leaderboard.kind.isPart { shard.overall.noteChange(ofPart: leaderboard.number) }
+        if leaderboard.kind.isLevel { shard.overall.noteChange(ofLevel: leaderboard.number) }
         if leaderboard.changeCount % 256 == 0 { shard.largeSnapshots.watch(leaderboard) }
     }
 
@@ -157,7 +157,7 @@ extension Components: ShardHooks {
     static func didAdd(_ key: LeaderboardKey, to shard: Shard) { shard.values.watches.noteChange(of: key) }
 
     static func willRedefine(_ leaderboard: Leaderboard, as definition: LeaderboardDefinition, in shard: Shard) {
-        // Outcomes belong to the whole leaderboard. Searching them for thousands of parts would take long.
+        // Outcomes belong to the whole leaderboard. Searching them for thousands of levels would take long.
         if leaderboard.kind.policy.isListed { shard.idempotencyKeys.rewriteOutcomes(of: leaderboard, for: definition) }
     }
 
@@ -184,7 +184,7 @@ extension Components: ShardHooks {
     }
 
     static func needs(_ slot: Leaderboard.SeasonSlot, of owner: Leaderboard, whole: Leaderboard) -> Bool {
-        whole.needs(slot, ofPart: whole !== owner)
+        whole.needs(slot, ofLevel: whole !== owner)
     }
 
     static func willDrop(

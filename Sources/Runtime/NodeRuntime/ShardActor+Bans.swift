@@ -71,7 +71,7 @@ extension ShardActor {
             return
         }
         let former: [[UInt8]: Bool] = Dictionary(bans[first...].map { ($0.user, $0.wasBanned) }) { first, _ in first }
-        if case .leaderboard(let stored)? = shard.missing(for: key, withParts: false).first {
+        if case .leaderboard(let stored)? = shard.missing(for: key, withLevels: false).first {
             if await load(stored, ifLedByOneOf: Array(former.keys)) { return try await searchNextLeader(of: project) }
             let hasLaterBans = leaderSearches[project]?.bans.count != bans.count
             leaderSearches[project]?.leaderboards[key] = hasLaterBans ? bans.count : nil

@@ -88,7 +88,7 @@ extension ShardActor {
         var pins: [AnyObject] = []
         defer { withExtendedLifetime(pins) {} }
         func parts(_ shard: Shard, _ now: Timestamp) -> [MissingPiece] {
-            question.missingParts(in: shard, at: now, pins: &pins)
+            question.missingLevels(in: shard, at: now, pins: &pins)
         }
         return try await answer(question.key, question.board, options, parts: parts) { shard, now throws(Refusal) in
             let timer = OperationTimer()

@@ -308,7 +308,7 @@ enum Example {
         var outcome = SubmissionOutcome(status: .accepted)
         outcome.score = Score([.integer(5)])
         outcome.rank = Rank(1)
-        let run = FeedEvent.Run(
+        let run = FeedEvent.Scored(
             user: user, submitted: outcome.score, reachedAt: now, outcome: outcome, metadata: [], dimensions: [])
         return FeedEvent(
             id: id(record, operation, type), at: now.advanced(by: .seconds(seconds)),

@@ -47,7 +47,7 @@ struct ContestContractTests {
         let project = try TestProject("game", in: TestCluster())
         try LevelSample().fill(project)
         let (key, harness) = (project.board, project.cluster[project.board])
-        let level = try #require(try project.shard(of: key).resident(key, at: project.now).allParts.first)
+        let level = try #require(try project.shard(of: key).resident(key, at: project.now).allLevels.first)
         let selector = BoardSelector(dimension: level.dimension, value: level.value)
         func read() throws(Refusal) {
             _ = try harness.shard.page(key, selector, .from(offset: 0, limit: 1), metadata: false, now: project.now)
@@ -69,7 +69,7 @@ struct ContestContractTests {
             shard.setNote(try shard.levels.changeable(oval, of: whole).clearingNote, [], in: whole, &record)
         }
         try project.perform(.eviction)
-        let harness = try project.cluster[key].loading { $0.missing(for: key, withParts: false) }
+        let harness = try project.cluster[key].loading { $0.missing(for: key, withLevels: false) }
         #expect(throws: Refusal.objection(.busy)) {
             try harness.commit { try $0.levelClearing.proceed(oval, in: key, into: &$1) }
         }

@@ -36,9 +36,9 @@ struct KeyKindTests {
         for letter in "abc" {
             let value = String(repeating: letter, count: 35) + LeaderboardKey.valueStoreID
             #expect(try harness.enter("ann", 1, attributes: [("car", value)]).refusal != nil)
-            let key = LeaderboardPart(whole: Examples.key, dimension: "car", value: value).key
+            let key = LevelKey(whole: Examples.key, dimension: "car", value: value).key
             try #require(!harness.shard.contains(key))
-            try harness.commit { $0.define(key, Self.definition.definitionOfPart(version: 1), seed: 0, into: &$1) }
+            try harness.commit { $0.define(key, Self.definition.definitionOfLevel(version: 1), seed: 0, into: &$1) }
         }
         #expect(harness.shard.isAtRest(in: ShardLayout(16)))
     }

@@ -21,7 +21,7 @@ struct RunSample: StateSample {
     }
 
     func observe(_ user: [UInt8], in project: TestProject) throws -> String? {
-        guard try project.shard(of: project.board).resident(project.board, at: project.now).form.hasParts else {
+        guard try project.shard(of: project.board).resident(project.board, at: project.now).form.hasLevels else {
             return nil
         }
         return try project.entry(of: user, in: project.board, BoardSelector(dimension: "car", value: "red")).map {

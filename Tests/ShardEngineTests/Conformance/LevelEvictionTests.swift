@@ -35,7 +35,7 @@ struct LevelEvictionTests {
         let harness = project.cluster[project.board]
         harness.checkpoint()
         _ = harness.shard.evict(byteCount: .max)
-        let shard = try harness.loading { $0.missing(for: project.board, withParts: false) }.shard
+        let shard = try harness.loading { $0.missing(for: project.board, withLevels: false) }.shard
         let pieces = shard.missing(for: project.board)
         #expect(pieces.count == 2)
         for piece in pieces {

@@ -30,7 +30,7 @@ struct LevelRewardSample: StateSample {
     }
 
     func observe(_ user: [UInt8], in project: TestProject) throws -> String? {
-        guard try project.shard(of: project.board).resident(project.board, at: project.now).form.hasParts,
+        guard try project.shard(of: project.board).resident(project.board, at: project.now).form.hasLevels,
             try project.entry(of: user, in: project.board, ended) != nil
         else { return nil }
         return try project.shard(of: project.board).results.rewards(

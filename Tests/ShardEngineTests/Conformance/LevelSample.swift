@@ -34,7 +34,7 @@ struct LevelSample: StateSample {
 
     func observe(_ user: [UInt8], in project: TestProject) throws -> String? {
         let shard = try project.shard(of: project.board)
-        guard try shard.resident(project.board, at: project.now).form.hasParts else { return nil }
+        guard try shard.resident(project.board, at: project.now).form.hasLevels else { return nil }
         var query = LevelQuery(limit: 1)
         query.readsRankings = false
         let page = try shard.levels.page(query, of: project.board, metadata: false, now: project.now)

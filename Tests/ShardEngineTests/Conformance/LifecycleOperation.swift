@@ -87,7 +87,7 @@ extension TestProject {
 
     /// A deletion waits for them.
     private func abortTransactions(in key: LeaderboardKey) throws {
-        let harness = try cluster[key].loading { $0.missing(for: key, withParts: false) }
+        let harness = try cluster[key].loading { $0.missing(for: key, withLevels: false) }
         for promise in harness.shard.inMemory(key)?.promises ?? [] {
             try harness.commit {
                 try $0.jointSubmitter.finish(promise.transaction, isCommitted: false, in: key, into: &$1)

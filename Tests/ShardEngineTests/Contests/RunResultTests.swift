@@ -159,6 +159,6 @@ struct RunResultTests {
     private func boards() throws -> [Leaderboard] {
         try harness.load(harness.shard.missingAltogether)
         let whole = try harness.shard.resident(key, at: harness.now)
-        return [whole] + harness.shard.partNumbers(of: whole).map(harness.shard.residentLeaderboard)
+        return [whole] + harness.shard.levelNumbers(of: whole).map(harness.shard.residentLeaderboard)
     }
 }

@@ -17,7 +17,7 @@ struct SharedLimitTests {
         var (settings, plan) = (ShardSettings(), PlanLimits())
         switch limit {
         case .backfills: settings.openSeasonCountMax = 2
-        case .runValues: settings.partCountMax = 2
+        case .runValues: settings.levelCountMax = 2
         case .leaderboards: settings.leaderboardCountMax = 1 + 2
         case .entries: plan = PlanLimits(entriesMax: 2 * 4)
         case .hiddenPlayers: settings.flaggedCountMax = 2

@@ -175,7 +175,7 @@ final class ShardHarness {
     func recovered(from generation: UInt64) throws -> Shard {
         guard let manifest = try store.manifest(generation) else { throw Lost() }
         let shard = try Shard(id: id, manifest, settings: settings, limits: Self.limits)
-        shard.identifyParts { try? store.loader.description(of: $0).definition }
+        shard.identifyLevels { try? store.loader.description(of: $0).definition }
         for payload in payloads[Int(manifest.number)...] { try Self.apply(payload, to: shard, from: store) }
         return shard
     }

@@ -174,7 +174,8 @@ struct ManySeasonsTests {
             }.get()
             #expect(try harness.top(BoardSelector(dimension: "car", value: "c\(number)")) == ["1 ann"])
             let whole = try leaderboard(harness)
-            #expect(harness.shard.partNumbers(of: whole) == whole.allParts.compactMap { harness.shard.numbers[$0.key] })
+            #expect(
+                harness.shard.levelNumbers(of: whole) == whole.allLevels.compactMap { harness.shard.numbers[$0.key] })
         }
         try harness.enter("ann", 1, attributes: [("car", "own")])
         harness.shard.restAll()
@@ -182,7 +183,7 @@ struct ManySeasonsTests {
             try shard.setHidden(false, Examples.key, user: Array("m0".utf8), into: &record)
         }.get()
         let number = try #require(
-            harness.shard.numbers[LeaderboardPart(whole: Examples.key, dimension: "car", value: "own").key])
+            harness.shard.numbers[LevelKey(whole: Examples.key, dimension: "car", value: "own").key])
         #expect(harness.shard.residentLeaderboard(number).isResting)
     }
 }

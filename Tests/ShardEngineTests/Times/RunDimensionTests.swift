@@ -238,7 +238,7 @@ struct RunDimensionTests {
         harness.checkpoint()
         try harness.restart()
         try harness.load(harness.shard.missing(for: Examples.key))
-        #expect(harness.shard.missing(for: Examples.key, withParts: false).isEmpty)
+        #expect(harness.shard.missing(for: Examples.key, withLevels: false).isEmpty)
         #expect(harness.shard.missing(for: Examples.key).count == 5)
     }
 

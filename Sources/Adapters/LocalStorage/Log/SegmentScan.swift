@@ -4,7 +4,7 @@ internal import ShardModel
 /// The content of one segment, from reading all of it. Segments are scanned independently and joined afterwards.
 struct SegmentScan {
     /// A shard's first and last record in the segment.
-    struct ShardRun {
+    struct ShardSpan {
         let first: RecordLink
         let firstOffset: Int
         var tail: ShardTail
@@ -17,7 +17,7 @@ struct SegmentScan {
     private(set) var digest = LogDigest()
     /// The digest that the log was closed with, or 0.
     private(set) var closingDigest = 0
-    private(set) var runs: [ShardRun?] = []
+    private(set) var runs: [ShardSpan?] = []
     private(set) var landmarks: [UInt64] = []
     private(set) var records = 0
     private(set) var byteCount = 0
@@ -129,7 +129,7 @@ struct SegmentScan {
             position: LogPosition(header.position(at: offset)), number: link.number, epoch: link.epoch,
             hash: hashesAll ? link.previousHash.extended(by: record) : .zero)
         guard var previous = runs[shard]?.tail else {
-            runs[shard] = ShardRun(first: link, firstOffset: offset, tail: tail, tailByteCount: record.count)
+            runs[shard] = ShardSpan(first: link, firstOffset: offset, tail: tail, tailByteCount: record.count)
             return nil
         }
         runs[shard]!.tail = tail

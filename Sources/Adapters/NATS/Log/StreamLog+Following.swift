@@ -9,7 +9,7 @@ extension StreamLog {
         _ selection: ShardSelection, from position: LogPosition,
         _ take: @escaping @Sendable (LogProgress) async -> Void
     ) async throws(ReadError) {
-        var run = SelectiveRun(self, selection, from: position, take)
+        var run = SelectivePass(self, selection, from: position, take)
         try await run.run()
     }
 

@@ -28,15 +28,15 @@ extension StreamLog {
         if position < first { throw .truncated(first: first) }
         // The server may be behind what was acknowledged, if it is no longer the leader or lost its last records.
         let last = max(state.last_seq, lasts.values.map(\.value).max() ?? 0)
-        return LogRunEntries(run: LogRun(reader, .everything, from: position, .through(last), following: nil))
+        return LogPassEntries(pass: LogPass(reader, .everything, from: position, .through(last), following: nil))
     }
 
     package func entries(
         of shard: ShardID, from position: LogPosition, through barrier: LogPosition, following predecessor: LogTail?
     ) async throws(ReadError) -> any LogEntries {
         if predecessor == nil { try await expectBeginning(of: shard, at: position) }
-        return LogRunEntries(
-            run: LogRun(
+        return LogPassEntries(
+            pass: LogPass(
                 reader, .shard(shard), from: position, .through(barrier.value), following: predecessor))
     }
 
@@ -47,7 +47,7 @@ extension StreamLog {
             if position < first { throw .truncated(first: first) }
         case .shard(let shard): try await expectBeginning(of: shard, at: position)
         }
-        return LogRunEntries(run: LogRun(reader, scope, from: position, .never, following: nil))
+        return LogPassEntries(pass: LogPass(reader, scope, from: position, .never, following: nil))
     }
 
     package func tail(of shard: ShardID) async throws(ReadError) -> LogTail? { try await reader.tail(of: shard) }

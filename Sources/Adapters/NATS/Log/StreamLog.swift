@@ -8,7 +8,7 @@ internal import Synchronization
 ///
 /// The log itself refuses a deposed owner: an append names the sequence of the record it follows, and the stream's
 /// leader accepts it only if that is the subject's last. `AppendResolution` knows what each reply to an append proves,
-/// and `LogRun` which records of a reply can be trusted. Nothing here relies on what this process knows about other
+/// and `LogPass` which records of a reply can be trusted. Nothing here relies on what this process knows about other
 /// shards, or about what other processes did to its own.
 ///
 /// A record's position is its sequence in the stream. The log must be closed.

@@ -203,7 +203,7 @@ extension JSONWriter {
     }
 
     /// As in the answer to a submission, with what was submitted if it isn't the score itself.
-    package mutating func details(of run: FeedEvent.Run, at time: Timestamp) {
+    package mutating func details(of run: FeedEvent.Scored, at time: Timestamp) {
         let outcome = run.outcome
         member("accepted", outcome.status == .accepted)
         score(outcome.score)

@@ -120,7 +120,7 @@ extension JSONWriter {
             writer.object {
                 $0.member("window", change.season?.window)
                 $0.member("season", change.season?.id)
-                $0.member("dimension", change.part.map { "\($0.name):\($0.value)" })
+                $0.member("dimension", change.level.map { "\($0.name):\($0.value)" })
                 $0.entry("before", change.before)
                 $0.entry("after", change.after)
             }

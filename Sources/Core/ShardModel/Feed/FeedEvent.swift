@@ -23,7 +23,7 @@ package struct FeedEvent: Hashable, Sendable {
 
     /// Indirect, because an event is copied several times on its way to the history, and a run has hundreds of bytes.
     package indirect enum Content: Hashable, Sendable {
-        case score(Run)
+        case score(Scored)
         case strike(StrikeResult)
         case leader(Lead)
         case review(ScoreReview)
@@ -47,7 +47,7 @@ package struct FeedEvent: Hashable, Sendable {
     }
 
     /// A submitted score, and what came of it.
-    package struct Run: Hashable, Sendable {
+    package struct Scored: Hashable, Sendable {
         package var user: [UInt8]
         package var submitted: Score
         /// When the score was reached.

@@ -3,7 +3,7 @@ package import Leaderboards
 /// The kind of state under a key of a shard. `policy` says how each lifecycle operation treats it.
 ///
 /// Internal kinds are encoded in the id. Most use a character that no client can send, but a Redis key can have the id
-/// of a part, so the definition decides there. Invariant: a client's key has one of the first four kinds.
+/// of a level, so the definition decides there. Invariant: a client's key has one of the first four kinds.
 package enum KeyKind: CaseIterable, Sendable {
     /// A leaderboard with a definition.
     case leaderboard
@@ -14,7 +14,7 @@ package enum KeyKind: CaseIterable, Sendable {
     /// One of the three above, whose definition hasn't been read.
     case clientKey
     /// The ranking of a leaderboard's runs with one value of a dimension.
-    case part
+    case level
     /// A leaderboard's scores under other rules, as an earlier release stored them.
     case legacyDraft
     /// A project's Redis strings, hashes and sets.
@@ -25,8 +25,8 @@ package enum KeyKind: CaseIterable, Sendable {
     case scratch
     /// A leaderboard in the trash.
     case deleted
-    /// A part or legacy draft of a leaderboard in the trash.
-    case deletedPart
+    /// A level or legacy draft of a leaderboard in the trash.
+    case deletedLevel
     /// An expiring record of a deletion, an undeletion or erasures.
     case tombstone
 
@@ -38,7 +38,7 @@ package enum KeyKind: CaseIterable, Sendable {
             self = .leaderboard
         } else if self == .scratch, !definition.isPlainSet {
             // A dimension's value can end like a scratch key.
-            self = .part
+            self = .level
         }
     }
 
@@ -55,13 +55,13 @@ package enum KeyKind: CaseIterable, Sendable {
         case .sortedSet:       (true,  .keyAndSize, true,   .byKey,     .byKey,     .always,           .ifAdopted)
         case .legacyValue:     (true,  .keyAndSize, true,   .never,     .byKey,     .always,           .never)
         case .clientKey:       (true,  .keyAndSize, true,   .byKey,     .byKey,     .always,           .always)
-        case .part:            (false, .size,       false,  .withOwner, .withOwner, .withOwner,        .never)
+        case .level:            (false, .size,       false,  .withOwner, .withOwner, .withOwner,        .never)
         case .legacyDraft:     (false, .size,       false,  .withOwner, .withOwner, .never,            .never)
         case .valueStore:      (false, .size,       true,   .never,     .byValue,   .byValue,          .never)
         case .playerDirectory: (false, .size,       false,  .byProfile, .byKey,     .intoOtherProject, .never)
         case .scratch:         (false, .size,       true,   .never,     .byKey,     .never,            .never)
         case .deleted:         (false, .nothing,    false,  .byKey,     .withOwner, .never,            .never)
-        case .deletedPart:     (false, .nothing,    false,  .withOwner, .withOwner, .never,            .never)
+        case .deletedLevel:     (false, .nothing,    false,  .withOwner, .withOwner, .never,            .never)
         case .tombstone:       (false, .nothing,    false,  .never,     .withOwner, .never,            .never)
         }
     }
@@ -77,30 +77,30 @@ package enum KeyKind: CaseIterable, Sendable {
     package enum Events: Sendable { case always, ifAdopted, never }
 
     /// Whether it ranks scores that were submitted to its owner.
-    package var isPart: Bool { policy.erased == .withOwner }
+    package var isLevel: Bool { policy.erased == .withOwner }
     /// Whether it's a leaderboard that a client has defined, even if it's deleted.
-    package var mayOwnParts: Bool { self == .leaderboard || self == .deleted }
+    package var mayOwnLevels: Bool { self == .leaderboard || self == .deleted }
     package var holdsValues: Bool { self == .valueStore || self == .legacyValue }
     package var holdsSortedSet: Bool { self == .sortedSet || self == .scratch }
-    package var isInTrash: Bool { self == .deleted || self == .deletedPart || self == .tombstone }
+    package var isInTrash: Bool { self == .deleted || self == .deletedLevel || self == .tombstone }
     /// Whether a client can have a key for which `LeaderboardKey.kind` returns this.
-    package var mayBeClientKey: Bool { self == .clientKey || self == .part || self == .legacyDraft }
+    package var mayBeClientKey: Bool { self == .clientKey || self == .level || self == .legacyDraft }
 
     /// Whether calls about a leaderboard find it by its key.
     package var isAddressable: Bool {
         switch self {
-        case .leaderboard, .sortedSet, .clientKey, .part, .legacyDraft, .scratch: true
-        case .legacyValue, .valueStore, .playerDirectory, .deleted, .deletedPart, .tombstone: false
+        case .leaderboard, .sortedSet, .clientKey, .level, .legacyDraft, .scratch: true
+        case .legacyValue, .valueStore, .playerDirectory, .deleted, .deletedLevel, .tombstone: false
         }
     }
 }
 
 extension LeaderboardKey {
-    /// The kind as far as the id shows it. A Redis key can pass for a part here, so prefer the kind that a shard keeps.
+    /// The kind as far as the id shows it. A Redis key can pass for a level here, so prefer the kind that a shard keeps.
     package var kind: KeyKind {
         if isTrashed {
             if DeletedLeaderboard(trashKey: self)?.entryCount ?? 0 < 0 { return .tombstone }
-            return untrashed.id.utf8.contains(1) ? .deletedPart : .deleted
+            return untrashed.id.utf8.contains(1) ? .deletedLevel : .deleted
         }
         if isHidden { return isDirectory ? .playerDirectory : .scratch }
         guard let end = id.utf8.firstIndex(of: 1) else {
@@ -108,7 +108,7 @@ extension LeaderboardKey {
         }
         let rest = id.utf8[end...]
         guard LeaderboardDefinition.isID(id.utf8[..<end]), rest.dropFirst().contains(1) else { return .clientKey }
-        return rest.elementsEqual(Self.draftEnding.utf8) ? .legacyDraft : .part
+        return rest.elementsEqual(Self.draftEnding.utf8) ? .legacyDraft : .level
     }
 }
 

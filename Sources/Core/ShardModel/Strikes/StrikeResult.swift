@@ -13,18 +13,18 @@ package struct StrikeResult: Hashable, Sendable {
     package struct Change: Hashable, FieldCoded {
         package var season: SeasonName?
         /// The value of a run dimension, if the ranking belongs to one.
-        package var part: FeedEvent.Dimension?
+        package var level: FeedEvent.Dimension?
         package var before: StoredEntry?
         package var after: StoredEntry?
         /// How many entries with the score and time of `before` had arrived earlier.
         package var earlierTieCount = 0
 
-        package init(season: SeasonName?, part: FeedEvent.Dimension?, before: StoredEntry?, after: StoredEntry?) {
-            (self.season, self.part, self.before, self.after) = (season, part, before, after)
+        package init(season: SeasonName?, level: FeedEvent.Dimension?, before: StoredEntry?, after: StoredEntry?) {
+            (self.season, self.level, self.before, self.after) = (season, level, before, after)
         }
 
         package static let layout = Layout(
-            Self.init, .optional(\.season), .optional(\.part), .optional(\.before), .optional(\.after)
+            Self.init, .optional(\.season), .optional(\.level), .optional(\.before), .optional(\.after)
         ).then(.count(\.earlierTieCount))
     }
 }

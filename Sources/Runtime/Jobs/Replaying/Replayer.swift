@@ -65,7 +65,7 @@ package struct Replayer: Sendable {
         let share = byteCountMax / min(supplies.count + 1, 16)
         let hasMore: Bool? = await bulkhead.run(for: "leaderboard \(key.id) of project \(key.project)") {
             guard let replay = try await history.replay(of: key) else { return false }
-            var run = ReplayRun(replay, self, byteCountMax: share)
+            var run = ReplayDriver(replay, self, byteCountMax: share)
             run.supply = supply.take()
             let hasMore = try await run.advance(until: deadline)
             supply = run.supply

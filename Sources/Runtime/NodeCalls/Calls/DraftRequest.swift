@@ -44,7 +44,7 @@ package struct DraftRequest: LeaderboardChange, Hashable {
         switch step {
         case .advance, .fill, .setAdopted: shard.reranking.missingForDraft(of: key)
         case .start, .drop: shard.missing(for: key)
-        case .status, .renewMark: shard.missing(for: key, withParts: false)
+        case .status, .renewMark: shard.missing(for: key, withLevels: false)
         }
     }
 

@@ -40,7 +40,7 @@ package protocol LeaderboardQuestion: LeaderboardCall {
     /// What else must be loaded once `board` is. By default nothing. Such a question can't be `isForFollowers`.
     ///
     /// - Parameter pins: objects to keep alive until it has run
-    func missingParts(in shard: Shard, at now: Timestamp, pins: inout [AnyObject]) -> [MissingPiece]
+    func missingLevels(in shard: Shard, at now: Timestamp, pins: inout [AnyObject]) -> [MissingPiece]
 
     /// Whether a follower of a hot shard may answer it. By default only the owner does.
     static var isForFollowers: Bool { get }
@@ -57,7 +57,7 @@ extension LeaderboardQuestion {
     package var options: ReadOptions { ReadOptions() }
     package var cost: Int { 1 }
     package var lookedUpKey: [UInt8]? { nil }
-    package func missingParts(in shard: Shard, at now: Timestamp, pins: inout [AnyObject]) -> [MissingPiece] { [] }
+    package func missingLevels(in shard: Shard, at now: Timestamp, pins: inout [AnyObject]) -> [MissingPiece] { [] }
     package static var isForFollowers: Bool { false }
     package static var answerFromDescription: (@Sendable (LeaderboardDescription) -> Answer)? { nil }
 

@@ -16,7 +16,7 @@ package struct LevelsQuestion: LeaderboardQuestion, Hashable, FieldCoded {
 
     package var cost: Int { 1 + query.limit / 8 }
 
-    package func missingParts(in shard: Shard, at now: Timestamp, pins: inout [AnyObject]) -> [MissingPiece] {
+    package func missingLevels(in shard: Shard, at now: Timestamp, pins: inout [AnyObject]) -> [MissingPiece] {
         shard.levels.missing(for: query, of: key, now: now, pins: &pins)
     }
 
@@ -40,7 +40,7 @@ package struct LevelSettingsRequest: LeaderboardChange, Hashable, FieldCoded {
     }
 
     package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] {
-        shard.missing(for: key, withParts: false)
+        shard.missing(for: key, withLevels: false)
     }
 
     package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> LevelChange {

@@ -16,8 +16,8 @@ package struct PlayerQuestion<Question: LeaderboardQuestion>: LeaderboardQuestio
     package var options: ReadOptions { question.options }
     package var cost: Int { question.cost }
 
-    package func missingParts(in shard: Shard, at now: Timestamp, pins: inout [AnyObject]) -> [MissingPiece] {
-        question.missingParts(in: shard, at: now, pins: &pins)
+    package func missingLevels(in shard: Shard, at now: Timestamp, pins: inout [AnyObject]) -> [MissingPiece] {
+        question.missingLevels(in: shard, at: now, pins: &pins)
     }
 
     package func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> Answer {

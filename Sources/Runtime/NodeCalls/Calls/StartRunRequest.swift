@@ -17,7 +17,7 @@ package struct StartRunRequest: LeaderboardChange, Hashable, FieldCoded {
     }
 
     package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] {
-        shard.missing(for: key, withParts: false)
+        shard.missing(for: key, withLevels: false)
     }
 
     package mutating func drawSeed(from random: () -> UInt64) {

@@ -41,7 +41,7 @@ package struct ScoreWatchRequest: LeaderboardChange, Hashable, FieldCoded {
     }
 
     package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] {
-        shard.missing(for: key, withParts: false)
+        shard.missing(for: key, withLevels: false)
     }
 
     package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> [LogMark] {

@@ -42,7 +42,7 @@ package struct MembershipRequest: LeaderboardChange, Hashable, FieldCoded {
     package var writtenPlayers: [[UInt8]] { [membership.user] }
 
     package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] {
-        shard.missing(for: key, withParts: false)
+        shard.missing(for: key, withLevels: false)
     }
 
     package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> PeerNothing {

@@ -17,7 +17,7 @@ package struct InboxQuestion: LeaderboardQuestion, FieldCoded {
 
     package var cost: Int { 16 + 2 * friends.count }
 
-    package func missingParts(in shard: Shard, at now: Timestamp, pins: inout [AnyObject]) -> [MissingPiece] {
+    package func missingLevels(in shard: Shard, at now: Timestamp, pins: inout [AnyObject]) -> [MissingPiece] {
         shard.inboxes.missing(forNewsOf: user, key, from: start, now: now, pins: &pins)
     }
 

@@ -49,7 +49,7 @@ extension ShardRecovery {
         for stored in shard.unsized {
             if let size = try? loader.estimatedSize(of: stored) { shard.setSize(size, of: stored) }
         }
-        shard.identifyParts { try? loader.description(of: $0).definition }
+        shard.identifyLevels { try? loader.description(of: $0).definition }
         var recovered = RecoveredShard(shard: shard)
         recovered.tail = ShardTail(
             position: manifest.position, number: manifest.number, hash: manifest.hash, epoch: manifest.epoch)

@@ -9,7 +9,7 @@ internal import Tenancy
 
 /// State of a client's session, and the dispatch of its commands.
 ///
-/// A `CommandRun` executes most commands on keys. The session handles the others: those about the connection, which it
+/// A `CommandGroup` executes most commands on keys. The session handles the others: those about the connection, which it
 /// answers at once, and those that need a task because they involve several shards, all keys, or authentication.
 struct ClientSession: Sendable {
     let context: SessionContext

@@ -11,7 +11,7 @@ struct ConnectionState {
         case idle
         /// Waits for the coordinator of a rate limit.
         case charging
-        /// A round of its `CommandRun` is at the shards.
+        /// A round of its `CommandGroup` is at the shards.
         case running
         /// The run continues once the client has read enough replies.
         case stalled

@@ -39,8 +39,8 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
     var state = ConnectionState()
     /// The reply to commands beyond the rate limits.
     private var refusal = ByteBuffer()
-    let run: CommandRun
-    private lazy var transactions = TransactionRun(batch, shared, on: eventLoop)
+    let run: CommandGroup
+    private lazy var transactions = TransactionGroup(batch, shared, on: eventLoop)
     /// The batch's transactions before this index were declined, so the session queues their commands.
     private var declinedEnd = 0
     /// The command that is waiting for entries, if any.
@@ -58,7 +58,7 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
         self.shared = shared
         self.eventLoop = eventLoop
         keyCache = shared.keyCaches[eventLoop]
-        run = CommandRun(batch, replyByteCountMax: shared.configuration.replyByteCountMax, shared.forwarder)
+        run = CommandGroup(batch, replyByteCountMax: shared.configuration.replyByteCountMax, shared.forwarder)
         outbox = shared.outboxes[eventLoop]
         coalescer = shared.coalescers[eventLoop]
         session = ClientSession(context: shared)
@@ -427,7 +427,7 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
         return true
     }
 
-    func transactionsEnded(_ transactions: TransactionRun) {
+    func transactionsEnded(_ transactions: TransactionGroup) {
         if transactions.hasRun {
             note(reads: transactions.readCount, errors: transactions.takeReplies(into: &output))
             shared.clients.noteCommands(transactions.commandCount)

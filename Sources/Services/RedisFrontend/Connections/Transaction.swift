@@ -17,12 +17,12 @@ struct Transaction: Sendable {
     private(set) var isFailed = false
     /// Fingerprints of the watched keys.
     var watched: [LeaderboardKey: SetFingerprint] = [:]
-    /// A `TransactionRun` has tried it, and left it to the session.
+    /// A `TransactionGroup` has tried it, and left it to the session.
     var isDeclined = false
     /// The database of the last queued SELECT.
     var database: Int?
 
-    /// Whether a `TransactionRun` may try it.
+    /// Whether a `TransactionGroup` may try it.
     var isPlain: Bool { !isFailed && !isDeclined && watched.isEmpty }
 
     mutating func open() { isOpen = true }

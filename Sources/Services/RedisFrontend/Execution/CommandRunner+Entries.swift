@@ -111,13 +111,13 @@ extension CommandRunner {
     mutating func remove(
         _ name: Argument, _ members: ArgumentList, _ record: inout RecordBuilder
     ) throws(CommandError) {
-        let parts = set(name).map { shard.parts(of: $0, toRemove: members.count) }
+        let parts = set(name).map { shard.levels(of: $0, toRemove: members.count) }
         try requireRoom(toRemove: members, parts)
         var count = 0
         // The set is deleted with its last entry.
         for member in members {
             guard let set = set(name) else { break }
-            if (member.withUnsafeBytes { shard.remove($0, from: set, parts: parts, into: &record) }) { count += 1 }
+            if (member.withUnsafeBytes { shard.remove($0, from: set, levels: parts, into: &record) }) { count += 1 }
         }
         reply.integer(count)
     }

@@ -58,10 +58,10 @@ extension CommandRunner {
         if set.isPlain, isWorkedOut(membersOf: byteCount, count: places.count) {
             return shard.keyspace.trim(places, of: set, into: &record)
         }
-        let (entries, parts) = (set.members(places), shard.parts(of: set, toRemove: places.count))
+        let (entries, parts) = (set.members(places), shard.levels(of: set, toRemove: places.count))
         try requireRoom(toRemove: entries.lazy.map { $0.member[...] }, parts)
         for entry in entries {
-            _ = entry.member.withUnsafeBytes { shard.remove($0, from: set, parts: parts, into: &record) }
+            _ = entry.member.withUnsafeBytes { shard.remove($0, from: set, levels: parts, into: &record) }
         }
     }
 

@@ -120,7 +120,7 @@ struct CommandRunner {
     }
 
     /// A removed member is written once, and once more for each of the leaderboard's parts that has them.
-    func requireRoom(toRemove members: some Sequence<Argument>, _ parts: SetParts?) throws(CommandError) {
+    func requireRoom(toRemove members: some Sequence<Argument>, _ parts: SetLevels?) throws(CommandError) {
         var (bytes, count) = (96 * (parts?.laggingSeasonCount ?? 0), 0)
         for member in members {
             let copies = 1 + (parts.map { parts in member.withUnsafeBytes { parts.count(with: $0) } } ?? 0)

@@ -16,7 +16,7 @@ final class RequestCoalescer: @unchecked Sendable {
 
     /// The request that a run has at this place, if it's the one that is being added.
     @inline(__always)
-    func request(at place: ShardPlace, of run: CommandRun) -> CoalescedRequest? {
+    func request(at place: ShardPlace, of run: CommandGroup) -> CoalescedRequest? {
         guard place.index < filling.count, let request = filling[place.index], request.lastRun == ObjectIdentifier(run)
         else { return nil }
         return request
@@ -57,7 +57,7 @@ final class CoalescedRequest: @unchecked Sendable {
 
     let target: Target
     private var builder: MemberCommands.Builder? = MemberCommands.Builder()
-    private var runs: [CommandRun] = []
+    private var runs: [CommandGroup] = []
     /// The run that is adding commands, and the index of this request among its own.
     private(set) var lastRun: ObjectIdentifier?
     private(set) var indexInLastRun: Int32 = 0
@@ -81,7 +81,7 @@ final class CoalescedRequest: @unchecked Sendable {
     }
 
     /// The run is told when the answer is there.
-    func enter(_ run: CommandRun, as index: Int) {
+    func enter(_ run: CommandGroup, as index: Int) {
         runs.append(run)
         (lastRun, indexInLastRun) = (ObjectIdentifier(run), Int32(index))
     }

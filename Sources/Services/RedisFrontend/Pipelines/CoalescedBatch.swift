@@ -79,7 +79,7 @@ final class CoalescedBatch: ShardWork, Deliverable, @unchecked Sendable {
     func touches(_ isMeant: (LeaderboardKey) -> Bool) -> Bool { isMeant(subject.reference.key) }
 
     func missing(in shard: Shard) -> [MissingPiece] {
-        shard.hasStored ? shard.missing(for: subject.reference.key, withParts: false) : []
+        shard.hasStored ? shard.missing(for: subject.reference.key, withLevels: false) : []
     }
 
     /// When the record is full, the remaining commands wait for another round.

@@ -43,7 +43,7 @@ struct CoalescedPipeline {
 
     /// Adds the commands to requests, each of which calls `run.finished` later.
     mutating func send(
-        for run: CommandRun, from bytes: UnsafeRawBufferPointer, in open: RequestCoalescer,
+        for run: CommandGroup, from bytes: UnsafeRawBufferPointer, in open: RequestCoalescer,
         _ requestAt: (ShardPlace) -> CoalescedRequest
     ) {
         requests.reserveCapacity(min(stretchCount, 64))
@@ -55,7 +55,7 @@ struct CoalescedPipeline {
         }
     }
 
-    private mutating func enter(_ request: CoalescedRequest, for run: CommandRun) -> CoalescedRequest {
+    private mutating func enter(_ request: CoalescedRequest, for run: CommandGroup) -> CoalescedRequest {
         request.enter(run, as: requests.count)
         requests.append(request)
         return request

@@ -132,7 +132,7 @@ private final class Visit: ShardWork, @unchecked Sendable {
     func touches(_ isMeant: (LeaderboardKey) -> Bool) -> Bool { isMeant(part.key(of: command)) }
 
     func missing(in shard: Shard) -> [MissingPiece] {
-        shard.hasStored ? shard.missing(for: part.id(ofValue: command), of: project, withParts: isChanging) : []
+        shard.hasStored ? shard.missing(for: part.id(ofValue: command), of: project, withLevels: isChanging) : []
     }
 
     func run(_ step: ShardStep, into record: inout RecordBuilder) { reply = part.runNextValue(step, into: &record) }

@@ -41,7 +41,7 @@ final class ShardBatch: ShardWork, @unchecked Sendable {
     /// The same for the key of the last value.
     var keyAddress: UnsafeRawPointer?
     /// Notified when a round has ended.
-    var owner: CommandRun?
+    var owner: CommandGroup?
 
     /// Replies of more than this are sent before further commands run.
     static let roundByteCount = 1 << 20
@@ -193,17 +193,17 @@ final class ShardBatch: ShardWork, @unchecked Sendable {
         var last: Int32 = -1
         for command in commands[doneCount...] {
             if command.kind == .value {
-                missing += shard.missing(for: id(ofValue: command), of: project, withParts: command.isDirectWrite)
+                missing += shard.missing(for: id(ofValue: command), of: project, withLevels: command.isDirectWrite)
             } else if command.isDirect {
                 guard command.key != last else { continue }
                 last = command.key
-                missing += shard.missing(for: keys[command.key].key, withParts: false)
+                missing += shard.missing(for: keys[command.key].key, withLevels: false)
             } else if command.kind == .prepared {
                 let other = prepared[Int(command.index)]
-                for key in other.keys { missing += shard.missing(for: key, withParts: other.isWrite) }
+                for key in other.keys { missing += shard.missing(for: key, withLevels: other.isWrite) }
             }
         }
-        for key in scripts?.missingKeys ?? [] { missing += shard.missing(for: key, withParts: false) }
+        for key in scripts?.missingKeys ?? [] { missing += shard.missing(for: key, withLevels: false) }
         return missing
     }
 

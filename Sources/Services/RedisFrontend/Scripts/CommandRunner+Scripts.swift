@@ -12,7 +12,7 @@ extension CommandRunner {
         scriptCount += 1
         let limit = scriptTimeMax ?? ScriptTimer.stepLimit(scriptCount: scriptCount)
         let (timer, start) = (ScriptTimer(allowing: limit - scriptTime), record.byteCount)
-        var script = ScriptRun(call, at: now)
+        var script = ScriptExecution(call, at: now)
         var inner = CommandRunner(
             shard: shard, now: now, project: project, seed: seed,
             replyByteCountMax: min(replyByteCountMax, 16 << 20), holder: holder)
@@ -62,7 +62,7 @@ extension CommandRunner {
     }
 
     func isMissing(_ key: LeaderboardKey) -> Bool {
-        shard.holds.bars(key, for: holder) || (shard.hasStored && !shard.missing(for: key, withParts: false).isEmpty)
+        shard.holds.bars(key, for: holder) || (shard.hasStored && !shard.missing(for: key, withLevels: false).isEmpty)
     }
 
     /// KEYS and SCAN. Precondition: the shard has all keys of the project.

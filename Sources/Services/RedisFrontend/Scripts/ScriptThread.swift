@@ -49,7 +49,7 @@ final class ScriptThread: @unchecked Sendable {
     }
 
     private func run() -> Result<ByteBuffer, ScriptStop> {
-        var script = ScriptRun(call, at: SystemClock().now())
+        var script = ScriptExecution(call, at: SystemClock().now())
         var reply = ReplyWriter(version: version)
         let stop = script.run(ScriptTimer(), reply: &reply) { command, reply in
             report(.called(command, reply.version))

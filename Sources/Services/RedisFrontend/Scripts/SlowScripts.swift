@@ -52,7 +52,7 @@ struct SlowScripts: Sendable {
                 if let stop { reply.buffer = ByteBuffer(stop.error) }
                 return stop
             }
-            var script = ScriptRun(call, at: SystemClock().now())
+            var script = ScriptExecution(call, at: SystemClock().now())
             return script.run(timer, reply: &reply) { draft.run($0, in: call.grant.database, &$1) }
         }
         return reply.buffer

@@ -2,13 +2,13 @@ internal import Leaderboards
 import NodeCalls
 internal import ShardEngine
 
-/// The commands of a `TransactionRun` with keys in one shard. They run in one step.
+/// The commands of a `TransactionGroup` with keys in one shard. They run in one step.
 ///
 /// Sendable because only its current holder accesses it.
 final class TransactionPart: JointPart, @unchecked Sendable {
     let commands: ShardBatch
     /// Notified when the part is finished.
-    var run: TransactionRun?
+    var run: TransactionGroup?
     /// Whether the run has several transactions. Blocked clients would have to be served between them.
     var isMerged = false
     /// Whether it is the run's only part, which needs no round.

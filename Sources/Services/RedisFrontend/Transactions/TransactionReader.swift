@@ -4,7 +4,7 @@ import NodeCalls
 internal import RedisProtocol
 internal import Tenancy
 
-/// Recognises the transactions that a `TransactionRun` takes: small ones without watched keys, whose commands are valid
+/// Recognises the transactions that a `TransactionGroup` takes: small ones without watched keys, whose commands are valid
 /// and each stay in one shard. `ClientSession` runs all others, and has the error texts.
 struct TransactionReader {
     struct Item {

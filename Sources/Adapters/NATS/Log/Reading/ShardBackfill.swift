@@ -5,7 +5,7 @@ internal import StoragePorts
 /// Reads a shard's records up to its head, which a poll has already returned.
 ///
 /// Usually the head follows the last record read, and nothing is requested. Otherwise its number says how many are
-/// missing. A head that is damaged or doesn't continue the chain is read again, so that `LogRun` decides what is wrong.
+/// missing. A head that is damaged or doesn't continue the chain is read again, so that `LogPass` decides what is wrong.
 struct ShardBackfill: Sendable {
     let shard: ShardID
     /// The last record read.
@@ -14,14 +14,14 @@ struct ShardBackfill: Sendable {
     private(set) var entries: [LogEntry] = []
     private let head: LogEntry?
     private let end: UInt64
-    private var run: LogRun
+    private var run: LogPass
 
     init(_ reader: LogReader, _ shard: ShardID, from next: UInt64, following tail: LogTail?, to head: StoredMessage) {
         self.shard = shard
         self.tail = tail
         self.head = try? head.entry(in: reader.group).get()
         end = head.sequence
-        run = LogRun(reader, .shard(shard), from: tail?.position ?? LogPosition(next), .through(end), following: tail)
+        run = LogPass(reader, .shard(shard), from: tail?.position ?? LogPosition(next), .through(end), following: tail)
     }
 
     var isDone: Bool { tail?.position.value ?? 0 >= end }

@@ -23,7 +23,7 @@ final class ScorePacker {
             details: PackedDetails())
     }
 
-    func add(_ event: borrowing FeedEvent, _ run: borrowing FeedEvent.Run, number: Int64) {
+    func add(_ event: borrowing FeedEvent, _ run: borrowing FeedEvent.Scored, number: Int64) {
         (score.place.number, score.id, score.at) = (number, event.id, event.at)
         if leaderboard != event.key.id { (leaderboard, score.leaderboard) = (event.key.id, Array(event.key.id.utf8)) }
         score.member.replace(with: EventDocument.utf8(of: run.user))

@@ -10,7 +10,7 @@ extension Adoptions {
         var count = shard.settings.records.scoreByteCountMax
         for player in players {
             let hiding = HidingOperation(
-                leaderboard: 0, user: player.user, marks: 0, includesParts: true, isAnnounced: true)
+                leaderboard: 0, user: player.user, marks: 0, includesLevels: true, isAnnounced: true)
             count += record.measure(hiding)
             if player != player.onlyBan { count += record.measure(AdoptionOperation.moderate(key, player.onlyBan)) }
             for review in player.reviews {

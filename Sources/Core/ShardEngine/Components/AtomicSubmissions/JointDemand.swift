@@ -4,7 +4,7 @@ import ShardModel
 struct JointDemand {
     /// The ids of new seasons, by window.
     var seasons: [String: Set<String>] = [:]
-    var parts: [LeaderboardPart] = []
+    var levels: [LevelKey] = []
     var growth = Holdings()
     var hiddenCount = 0
     /// A promise is logged without its sender's network, so its trial charges their share.

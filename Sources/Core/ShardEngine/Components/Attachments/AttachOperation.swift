@@ -1,7 +1,7 @@
 import ShardModel
 
 /// Operation 69, which follows a submission and gives its attachment to the entries that it has set. The attachment is
-/// the staged parts of `upload`, if there are any, and then `rest`. A target is the leaderboard or a part.
+/// the staged parts of `upload`, if there are any, and then `rest`. A target is the leaderboard or a level.
 struct AttachOperation: LeaderboardOperation, FieldCoded {
     var tag: OperationTag { .attach }
     struct Target: FieldCoded {

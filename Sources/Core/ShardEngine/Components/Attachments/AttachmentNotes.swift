@@ -17,7 +17,7 @@ enum AttachmentNote {
     static func uploads(of user: [UInt8]) -> [UInt8] { stagedParts + run(user) }
     static func upload(_ id: UInt64, of user: [UInt8]) -> [UInt8] { uploads(of: user) + bytes(id.littleEndian) }
     static func part(of upload: [UInt8], at offset: Int) -> [UInt8] { upload + bytes(UInt32(offset).bigEndian) }
-    static func upload(ofPart key: UnsafeRawBufferPointer) -> [UInt8] { Array(key.dropLast(4)) }
+    static func upload(ofLevel key: UnsafeRawBufferPointer) -> [UInt8] { Array(key.dropLast(4)) }
 
     private static func bytes(_ value: some FixedWidthInteger) -> [UInt8] { withUnsafeBytes(of: value) { Array($0) } }
 

@@ -50,11 +50,11 @@ package struct Attachments {
     ///
     /// - Parameter rest: what follows the staged parts
     func attach(
-        _ rest: [UInt8], upload: UInt64, of user: [UInt8], in whole: Leaderboard, _ parts: [LeaderboardPart],
+        _ rest: [UInt8], upload: UInt64, of user: [UInt8], in whole: Leaderboard, _ levels: [LevelKey],
         _ record: inout RecordBuilder, enter: (inout RecordBuilder) throws(Refusal) -> Void
     ) throws(Refusal) -> Bool {
         // These references also keep the leaderboards from being folded.
-        let watched = existingLeaderboards(whole, parts).map(\.members)
+        let watched = existingLeaderboards(whole, levels).map(\.members)
         for members in watched { members.attachmentStore().recipients = [] }
         defer {
             for members in watched {
@@ -64,7 +64,7 @@ package struct Attachments {
             }
         }
         try enter(&record)
-        let targets = existingLeaderboards(whole, parts).map { $0.attachmentTarget(for: user) }
+        let targets = existingLeaderboards(whole, levels).map { $0.attachmentTarget(for: user) }
             .filter { !$0.rankings.isEmpty }
         if targets.isEmpty { return false }
         let operation = AttachOperation(
@@ -87,14 +87,14 @@ package struct Attachments {
         return nil
     }
 
-    private func existingLeaderboards(_ whole: Leaderboard, _ parts: [LeaderboardPart]) -> [Leaderboard] {
-        [whole] + parts.compactMap { shard.number(of: $0, in: whole) }.map(shard.residentLeaderboard)
+    private func existingLeaderboards(_ whole: Leaderboard, _ levels: [LevelKey]) -> [Leaderboard] {
+        [whole] + levels.compactMap { shard.number(of: $0, in: whole) }.map(shard.residentLeaderboard)
     }
 
     func removeAbandonedParts(of leaderboard: Leaderboard, _ record: inout RecordBuilder) {
         var latest: [(upload: [UInt8], time: Timestamp)] = []
         leaderboard.members.notes.forEachNote(withPrefix: AttachmentNote.stagedParts) { key, value in
-            let upload = AttachmentNote.upload(ofPart: key)
+            let upload = AttachmentNote.upload(ofLevel: key)
             if latest.last?.upload == upload { latest.removeLast() }
             // Reads only the time, since decoding would copy the part.
             latest.append((upload, Timestamp(milliseconds: Int64(littleEndian: value.loadUnaligned(as: Int64.self)))))
@@ -123,7 +123,7 @@ extension Leaderboard {
 
     fileprivate func attachmentTarget(for user: [UInt8]) -> AttachOperation.Target {
         let member = members.find(user)
-        // Without a list, this is a part that the score has created, so it has set every entry.
+        // Without a list, this is a level that the score has created, so it has set every entry.
         let boards: [Board] = members.states.attachments?.recipients ?? ([allTime] + seasons.compactMap(\.board))
         var rankings = boards.filter { board in member.flatMap { board.slot(of: $0) } != nil }.map(\.rankingName)
         if let id = members.states.attachments?.receivingRun {

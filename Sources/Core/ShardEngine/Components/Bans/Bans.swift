@@ -80,7 +80,7 @@ extension Bans: ShardComponent {
             _ = user.withUnsafeBytes { bans.set(true, $0) }
         }
         account.states.banned = bans
-        for leaderboard in restore.wholeAndParts { leaderboard.followBans() }
+        for leaderboard in restore.wholeAndLevels { leaderboard.followBans() }
         account.states.banned = inBackup
     }
 }

@@ -56,9 +56,9 @@ extension Bans {
     {
         guard shard.hasStored, hasBan(on: user, in: project) != isBanned else { return [] }
         let found = shard.leaderboards.values.lazy.compactMap(\.stored).filter {
-            $0.key.project == project && $0.size.entries > 0 && ($0.kind == .part || shard.whole(of: $0.key) == $0.key)
+            $0.key.project == project && $0.size.entries > 0 && ($0.kind == .level || shard.whole(of: $0.key) == $0.key)
         }
-        return found.sorted { ($0.kind == .part ? 0 : 1, $0.manifest) > ($1.kind == .part ? 0 : 1, $1.manifest) }
+        return found.sorted { ($0.kind == .level ? 0 : 1, $0.manifest) > ($1.kind == .level ? 0 : 1, $1.manifest) }
     }
 
     /// The key that decides which shard and region one of the `storedLeaderboards` is in.

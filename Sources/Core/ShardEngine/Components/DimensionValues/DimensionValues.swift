@@ -4,7 +4,7 @@ import ShardModel
 
 /// Frees the values of dimensions that nothing refers to any more (docs/internals/shards.md).
 ///
-/// A change or a load that finds an abandoned value or an empty part schedules a *sweep*. Only the owner sweeps, because
+/// A change or a load that finds an abandoned value or an empty level schedules a *sweep*. Only the owner sweeps, because
 /// that may need sealed seasons from disk, and it logs what it frees.
 package struct DimensionValues {
     let shard: Shard
@@ -25,10 +25,10 @@ package struct DimensionValues {
 
     @inline(never)
     func noteChange(of leaderboard: Leaderboard, isLoaded: Bool = false) {
-        if leaderboard.kind == .part {
+        if leaderboard.kind == .level {
             let count = leaderboard.allTime.count
             if count == 0 { schedule(leaderboard) }
-            // Each new part is empty at first. Its sweep would unfold it for nothing.
+            // Each new level is empty at first. Its sweep would unfold it for nothing.
             if count == 1, !sweeps.isEmpty { sweeps[leaderboard.number] = nil }
         } else if leaderboard.form.rules.dimensionCount > 0 {
             if isLoaded || leaderboard.abandonedValueCount > 0 { schedule(leaderboard) }
@@ -51,8 +51,8 @@ package struct DimensionValues {
     /// The pieces to load for `sweep`. Without them, it frees less.
     package func missing(toSweep number: UInt32) -> [MissingPiece] {
         guard case .resident(let leaderboard)? = shard.leaderboards[number] else { return [] }
-        if leaderboard.kind == .part { return missing(toFree: leaderboard) }
-        let empty = shard.partNumbers(of: leaderboard).filter { shard.leaderboards[$0]?.stored?.size.entries == 0 }
+        if leaderboard.kind == .level { return missing(toFree: leaderboard) }
+        let empty = shard.levelNumbers(of: leaderboard).filter { shard.leaderboards[$0]?.stored?.size.entries == 0 }
         return empty.compactMap(shard.missing(numbered:))
             + leaderboard.seasonsWorthLoading(toFree: leaderboard.abandonedValueCount)
     }
@@ -67,7 +67,7 @@ package struct DimensionValues {
                 sweeps[number]?.dueAt = record.time.advanced(by: .seconds(60))
                 return false
             }
-            if leaderboard.kind == .part { freeIfUnused(leaderboard, into: &record) }
+            if leaderboard.kind == .level { freeIfUnused(leaderboard, into: &record) }
             if leaderboard.kind == .leaderboard { hasMore = freeValues(of: leaderboard, &sweep, into: &record) }
         }
         // The others go first if time runs out.

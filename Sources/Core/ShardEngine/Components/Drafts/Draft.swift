@@ -61,7 +61,7 @@ extension Leaderboard {
     }
 
     /// Whether some levels may still have the rankings from before an exchange.
-    var hasLaggingLevels: Bool { form.hasParts && hasNotes && members.notes.contains(prefix: Note.laggingLevels) }
+    var hasLaggingLevels: Bool { form.hasLevels && hasNotes && members.notes.contains(prefix: Note.laggingLevels) }
 
     func draftIndex(of ranking: SeasonName?) -> Int? {
         let name = Draft.name(of: ranking)

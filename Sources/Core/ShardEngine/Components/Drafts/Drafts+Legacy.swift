@@ -8,13 +8,13 @@ extension Drafts {
     /// How much later its seasons were sealed.
     private static let draftGrace = Duration.seconds(24 * 60 * 60)
 
-    /// Precondition: the leaderboard's parts are in memory.
+    /// Precondition: the leaderboard's levels are in memory.
     func legacyDraft(of leaderboard: Leaderboard) -> Leaderboard? {
-        shard.partNumber(leaderboard.key.draft).map(shard.residentLeaderboard)
+        shard.levelNumber(leaderboard.key.draft).map(shard.residentLeaderboard)
     }
 
     func deleteLegacyDraft(of leaderboard: Leaderboard, into record: inout RecordBuilder) {
-        if let number = shard.partNumber(leaderboard.key.draft) { shard.discard(number, into: &record) }
+        if let number = shard.levelNumber(leaderboard.key.draft) { shard.discard(number, into: &record) }
     }
 
     /// Adds some of the members that only the legacy draft has. Returns whether all are there.

@@ -9,14 +9,14 @@ extension Drafts {
 
     /// Has the levels follow an exchange or a drop. Puts the command off until all have.
     ///
-    /// Precondition: the leaderboard's parts are in memory.
+    /// Precondition: the leaderboard's levels are in memory.
     package func settleLevels(of key: LeaderboardKey, into record: inout RecordBuilder) throws(Refusal) {
         let whole = try shard.resident(key, at: record.time)
         let end = record.batchEnd
-        for part in levels(of: whole) where part.lags(behind: whole) {
+        for level in levels(of: whole) where level.lags(behind: whole) {
             guard record.isBefore(end), !record.isFull else { throw record.putOff() }
-            try record.reserve(record.room.scoreByteCountMax + byteCount(toDiscardDraftSlotsOf: part, &record))
-            follow(whole, in: part, into: &record)
+            try record.reserve(record.room.scoreByteCountMax + byteCount(toDiscardDraftSlotsOf: level, &record))
+            follow(whole, in: level, into: &record)
         }
         if whole.hasLaggingLevels { shard.removeNotes(Note.laggingLevels, of: whole, &record) }
     }
@@ -24,33 +24,33 @@ extension Drafts {
     /// Call this before a score is checked by rules or entered.
     func settleLevels(of operation: SubmissionOperation, in whole: Leaderboard, into record: inout RecordBuilder) {
         guard whole.hasLaggingLevels else { return }
-        for part in levels(of: operation, in: whole) { follow(whole, in: part, into: &record) }
+        for level in levels(of: operation, in: whole) { follow(whole, in: level, into: &record) }
     }
 
-    func follow(_ whole: Leaderboard, in part: Leaderboard, into record: inout RecordBuilder) {
-        guard let draft = part.draft, part.lags(behind: whole) else { return }
-        record.work += Self.levelWork + part.seasons.count
-        guard draft.state.id == whole.draft?.state.id else { return removeDraft(of: part, into: &record) }
-        for slot in part.seasons where !slot.isDraft && whole.draftKeeps(slot.name) {
-            if let index = part.draftIndex(of: slot.name) { changeDraft(.discard(slot: index), of: part, &record) }
-            if !slot.isClosed { shard.close(slot, of: part, into: &record) }
+    func follow(_ whole: Leaderboard, in level: Leaderboard, into record: inout RecordBuilder) {
+        guard let draft = level.draft, level.lags(behind: whole) else { return }
+        record.work += Self.levelWork + level.seasons.count
+        guard draft.state.id == whole.draft?.state.id else { return removeDraft(of: level, into: &record) }
+        for slot in level.seasons where !slot.isDraft && whole.draftKeeps(slot.name) {
+            if let index = level.draftIndex(of: slot.name) { changeDraft(.discard(slot: index), of: level, &record) }
+            if !slot.isClosed { shard.close(slot, of: level, into: &record) }
         }
-        let new = whole.definition.definitionOfPart(version: part.definition.version + 1)
-        exchange(part, for: new, whole.replays.ofLevel, into: &record)
+        let new = whole.definition.definitionOfLevel(version: level.definition.version + 1)
+        exchange(level, for: new, whole.replays.ofLevel, into: &record)
     }
 
     /// For a copy that isn't served, and whose record is never appended.
     func removeDraftWithLevels(of whole: Leaderboard, into record: inout RecordBuilder) {
-        for part in levels(of: whole) {
-            follow(whole, in: part, into: &record)
-            if part.draft != nil { removeDraft(of: part, into: &record) }
+        for level in levels(of: whole) {
+            follow(whole, in: level, into: &record)
+            if level.draft != nil { removeDraft(of: level, into: &record) }
         }
         removeDraft(of: whole, into: &record)
     }
 
     /// Throws unless a score has room to copy the state into each of its levels.
     func requireRoom(toCopy replays: ReplayRecord, toLevelsOf whole: Leaderboard) throws(Refusal) {
-        guard whole.form.hasParts else { return }
+        guard whole.form.hasLevels else { return }
         let limit = shard.settings.records.scoreByteCountMax / 3 / whole.form.definition.runDimensions.count
         if replays.ofLevel.encoded.count > limit {
             throw .limitReached(what: "bytes of a replay's rules and exclusions for each level", limit: limit)
@@ -60,16 +60,16 @@ extension Drafts {
     /// Whether a fill or an exchange needs the leaderboard to stay in memory.
     func isInUse(_ leaderboard: Leaderboard) -> Bool {
         guard let draft = leaderboard.draft else { return false }
-        guard leaderboard.kind.isPart else { return draft.isInUse }
+        guard leaderboard.kind.isLevel else { return draft.isInUse }
         return shard.inMemory(shard.whole(of: leaderboard.key))?.draft?.isInUse == true
     }
 
-    /// Precondition: the parts are in memory, and the draft is in use.
+    /// Precondition: the levels are in memory, and the draft is in use.
     func missingSeasons(ofLevelsOf whole: Leaderboard, _ draft: Draft) -> [MissingPiece] {
         guard !draft.hasLevelsInMemory, draft.fill?.levels.isLaidOut ?? true else { return [] }
-        let missing = levels(of: whole).flatMap { part in
-            part.draft != nil && part.seasons.contains { $0.board == nil }
-                ? part.missingBoards(of: part.exchangedSlots) : []
+        let missing = levels(of: whole).flatMap { level in
+            level.draft != nil && level.seasons.contains { $0.board == nil }
+                ? level.missingBoards(of: level.exchangedSlots) : []
         }
         draft.hasLevelsInMemory = missing.isEmpty
         return missing
@@ -81,8 +81,8 @@ extension Drafts {
             !draft.rebuiltWindows.isEmpty || age == .zero, draft.levelsMeasuredAt.advanced(by: age) <= now
         else { return }
         (draft.levelGrowth, draft.levelsMeasuredAt) = (Holdings(), now)
-        for part in levels(of: whole) where part.draft != nil && !part.lags(behind: whole) {
-            let growth = part.draftGrowth
+        for level in levels(of: whole) where level.draft != nil && !level.lags(behind: whole) {
+            let growth = level.draftGrowth
             draft.levelGrowth.entries += growth.entries
             draft.levelGrowth.storedBytes += growth.storedBytes
         }
@@ -90,20 +90,20 @@ extension Drafts {
 
     /// Those that are in memory.
     func levels(of whole: Leaderboard) -> [Leaderboard] {
-        whole.form.hasParts ? shard.partNumbers(of: whole).compactMap(level(numbered:)) : []
+        whole.form.hasLevels ? shard.levelNumbers(of: whole).compactMap(level(numbered:)) : []
     }
 
     func levels(of operation: SubmissionOperation, in whole: Leaderboard) -> [Leaderboard] {
-        whole.parts(of: operation.attributes).compactMap { shard.number(of: $0, in: whole).flatMap(level(numbered:)) }
+        whole.levels(of: operation.attributes).compactMap { shard.number(of: $0, in: whole).flatMap(level(numbered:)) }
     }
 
     /// Nil if it was freed, or is only on disk.
     func level(numbered number: UInt32) -> Leaderboard? {
-        if case .resident(let part)? = shard.leaderboards[number] { part } else { nil }
+        if case .resident(let level)? = shard.leaderboards[number] { level } else { nil }
     }
 
     func number(of level: FeedEvent.Dimension, in whole: Leaderboard) -> UInt32? {
-        shard.number(of: LeaderboardPart(whole: whole.key, dimension: level.name, value: level.value), in: whole)
+        shard.number(of: LevelKey(whole: whole.key, dimension: level.name, value: level.value), in: whole)
     }
 }
 

@@ -1,5 +1,4 @@
 import Leaderboards
-import RankTrees
 import ShardModel
 
 extension Drafts {
@@ -38,7 +37,7 @@ extension Drafts {
             leaderboard.changeNotes { $0.removeAll(withPrefix: prefix) }
             leaderboard.removeSeason(at: slot)
         case .score(let user, let score, let other, let slots):
-            let whole = leaderboard.kind.isPart ? shard.inMemory(shard.whole(of: leaderboard.key)) : leaderboard
+            let whole = leaderboard.kind.isLevel ? shard.inMemory(shard.whole(of: leaderboard.key)) : leaderboard
             let fill = whole?.draft?.fill
             guard slots.allSatisfy({ leaderboard.enter(score, of: user, by: other, intoDraftSlot: $0, fill) }) else {
                 return false
@@ -53,7 +52,7 @@ extension Drafts {
             _ = user.withUnsafeBytes { leaderboard.addMember(named: $0) }
         case .exchange(let definition, let replays, let metadataBytes):
             guard let draft = leaderboard.draft else { return false }
-            if !leaderboard.kind.isPart { shard.idempotencyKeys.rewriteOutcomes(of: leaderboard, for: definition) }
+            if !leaderboard.kind.isLevel { shard.idempotencyKeys.rewriteOutcomes(of: leaderboard, for: definition) }
             leaderboard.exchange(with: draft, definition, replays, at: shard.time)
             leaderboard.members.size.storedBytes &+= metadataBytes
         }

@@ -11,20 +11,20 @@ extension Drafts {
     ) {
         guard let draft = leaderboard.draft, draft.state.isFilled || draft.fill != nil else { return }
         var score = ReplayedEvent(operation, outcome, at: record.time)
-        score.dimensions = leaderboard.parts(of: operation.attributes).flatMap { [$0.dimension, $0.value] }
-        let parts = levels(of: operation, in: leaderboard).filter {
+        score.dimensions = leaderboard.levels(of: operation.attributes).flatMap { [$0.dimension, $0.value] }
+        let levels = levels(of: operation, in: leaderboard).filter {
             draft.fill?.levels.unvisited.contains($0.number) != true
         }
         // This score has created it.
-        for part in parts where part.draft == nil {
-            startDraft(ofLevel: part, like: leaderboard, into: &record)
-            draft.fill?.levels.unfinished.append(part.number)
+        for level in levels where level.draft == nil {
+            startDraft(ofLevel: level, like: leaderboard, into: &record)
+            draft.fill?.levels.unfinished.append(level.number)
         }
-        let sides = ([leaderboard] + parts).map { ($0, sharedSlots(of: score, in: $0, draft, &record)) }
+        let sides = ([leaderboard] + levels).map { ($0, sharedSlots(of: score, in: $0, draft, &record)) }
         if let fill = draft.fill, let member = leaderboard.members.table.find(operation.user),
             fill.holdBack(score, of: member)
         {
-            for part in parts { fill.levels.add(part.number, for: member) }
+            for level in levels { fill.levels.add(level.number, for: member) }
             return
         }
         if !draft.state.isAdopted {
@@ -71,7 +71,7 @@ extension Drafts {
             }
             let isNew = leaderboard.draftIndex(of: name) == nil
             let slot = draftSlot(season, of: window.name, closesAt: closesAt, in: leaderboard, &record)
-            if isNew, window.isFinal(season, at: now), !leaderboard.kind.isPart {
+            if isNew, window.isFinal(season, at: now), !leaderboard.kind.isLevel {
                 shard.setNote(leaderboard.seasons[slot].note.backfill, [], in: leaderboard, &record)
             }
             slots.append(slot)
@@ -105,7 +105,7 @@ extension Drafts {
         if let index = leaderboard.draftIndex(of: slot.ranking), !leaderboard.seasons[index].isClosed {
             let real = leaderboard.original(of: leaderboard.seasons[index])
             // A level asks the whole when it follows an exchange.
-            let keepsResult = !leaderboard.kind.isPart && isFinal(real) && !draft.state.changesResults
+            let keepsResult = !leaderboard.kind.isLevel && isFinal(real) && !draft.state.changesResults
             let removesUsers = draft.state.hasUsers && !draft.state.isAdopted
             if keepsResult, !removesUsers || draft.scoring != leaderboard.scoring {
                 changeDraft(.discard(slot: index), of: leaderboard, &record)
@@ -152,25 +152,25 @@ extension Drafts {
     }
 
     /// Gives a level an empty board for each of its rankings that the whole's draft has.
-    func layOutDraft(ofLevel part: Leaderboard, like whole: Leaderboard, into record: inout RecordBuilder)
+    func layOutDraft(ofLevel level: Leaderboard, like whole: Leaderboard, into record: inout RecordBuilder)
         throws(Refusal)
     {
         let rebuilt = whole.draft?.rebuiltWindows ?? []
-        let copied = part.seasons
+        let copied = level.seasons
             .filter { !$0.isDraft && !rebuilt.contains($0.window) && whole.draftIndex(of: $0.name) != nil }
             .map { (slot: $0, scoring: whole[$0.draftNote.scoring]) }
-        try reserveRoom(toCopy: copied, of: part, &record)
+        try reserveRoom(toCopy: copied, of: level, &record)
         try record.reserve(record.reservedByteCount + record.room.scoreByteCountMax)
-        discardDraftSlots(of: part, into: &record)
-        startDraft(ofLevel: part, like: whole, into: &record)
-        try addDraftSlots(for: copied, to: part, &record)
+        discardDraftSlots(of: level, into: &record)
+        startDraft(ofLevel: level, like: whole, into: &record)
+        try addDraftSlots(for: copied, to: level, &record)
     }
 
-    private func startDraft(ofLevel part: Leaderboard, like whole: Leaderboard, into record: inout RecordBuilder) {
-        record.work += Self.levelWork + part.seasons.count
-        if !part.isOrderedByTime { shard.orderByTime(part, into: &record) }
-        changeDraft(.store(whole.replays.ofLevel), of: part, &record)
-        if whole.draftIndex(of: nil) != nil { _ = draftSlot(.allTime, of: "", in: part, &record) }
+    private func startDraft(ofLevel level: Leaderboard, like whole: Leaderboard, into record: inout RecordBuilder) {
+        record.work += Self.levelWork + level.seasons.count
+        if !level.isOrderedByTime { shard.orderByTime(level, into: &record) }
+        changeDraft(.store(whole.replays.ofLevel), of: level, &record)
+        if whole.draftIndex(of: nil) != nil { _ = draftSlot(.allTime, of: "", in: level, &record) }
     }
 
     private func addDraftSlots(

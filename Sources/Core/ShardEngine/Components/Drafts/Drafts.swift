@@ -43,7 +43,7 @@ package struct Drafts {
 
     func removeDraft(of leaderboard: Leaderboard, into record: inout RecordBuilder) {
         // Without a job to finish an exchange, a level's draft expires before the whole's.
-        if leaderboard.kind.isPart, let whole = shard.inMemory(shard.whole(of: leaderboard.key)),
+        if leaderboard.kind.isLevel, let whole = shard.inMemory(shard.whole(of: leaderboard.key)),
             leaderboard.draft?.state.id == whole.draft?.state.id, leaderboard.lags(behind: whole)
         {
             return follow(whole, in: leaderboard, into: &record)
@@ -67,7 +67,7 @@ package struct Drafts {
         into record: inout RecordBuilder
     ) {
         // A level's definition may lack the windows' latest changes.
-        let current = (leaderboard.kind.isPart ? replays.draft?.rules : nil) ?? leaderboard.definition
+        let current = (leaderboard.kind.isLevel ? replays.draft?.rules : nil) ?? leaderboard.definition
         let leaders = shard.leadingMembers(of: leaderboard)
         let outer = shard.setCause(leaderboard.draftCause(.adoption), &record)
         defer { shard.setCause(outer, &record) }
@@ -92,7 +92,7 @@ package struct Drafts {
     /// Has a user's entries in the draft recomputed, after something other than a new score has changed the real ones.
     func refreshDraft(of user: [UInt8], in leaderboard: Leaderboard, into record: inout RecordBuilder) {
         guard
-            leaderboard.draftSlotCount > 0 || shard.partNumber(leaderboard.key.draft) != nil
+            leaderboard.draftSlotCount > 0 || shard.levelNumber(leaderboard.key.draft) != nil
                 || leaderboard.draft.map({ $0.fill != nil || !$0.ownWindows.isEmpty }) == true
         else { return }
         if leaderboard.draft?.state.isFilled == true { leaderboard.draft?.fill?.forget(user) }

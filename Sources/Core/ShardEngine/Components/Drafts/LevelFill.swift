@@ -1,4 +1,4 @@
-/// The levels' share of a `DraftFill`. Levels are named by the numbers of their parts.
+/// The levels' share of a `DraftFill`. Levels go by their numbers in the shard.
 ///
 /// It first lays out each level and lists its players. A player's turn then covers all their levels, so the history is
 /// read only once. Rows that no player of the whole accounts for come last.

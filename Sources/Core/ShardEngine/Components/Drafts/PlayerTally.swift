@@ -152,7 +152,7 @@ extension ReplayedEvent {
 
 extension ReplayedEvent {
     func levels(in whole: Leaderboard) -> [FeedEvent.Dimension] {
-        guard whole.form.hasParts else { return [] }
+        guard whole.form.hasLevels else { return [] }
         return stride(from: 1, to: dimensions.count, by: 2)
             .filter { whole.form.definition.runDimensions.contains(dimensions[$0 - 1]) }
             .map { FeedEvent.Dimension(name: dimensions[$0 - 1], value: dimensions[$0]) }

@@ -41,7 +41,7 @@ extension Groups {
     /// Stores the rules for groups with a season that closes.
     func fixGroupRules(of slot: Leaderboard.SeasonSlot, in leaderboard: Leaderboard, into record: inout RecordBuilder) {
         let scorings = leaderboard.presentScorings
-        guard !leaderboard.kind.isPart, scorings != leaderboard.earlyScorings else { return }
+        guard !leaderboard.kind.isLevel, scorings != leaderboard.earlyScorings else { return }
         shard.note(slot.note.groupScorings, scorings, in: leaderboard, &record)
     }
 

@@ -68,7 +68,7 @@ package struct Groups {
         if leaderboard.members.find(membership.user) == nil {
             growth += StoredBytes.ofMember(nameByteCount: membership.user.count)
         }
-        if !leaderboard.kind.isPart { try leaderboard.account?.require(Holdings(storedBytes: growth)) }
+        if !leaderboard.kind.isLevel { try leaderboard.account?.require(Holdings(storedBytes: growth)) }
         try change(membership, of: dimension, in: leaderboard, into: &record)
     }
 
@@ -105,7 +105,7 @@ package struct Groups {
     )
         throws(Refusal)
     {
-        guard !leaderboard.form.definition.contest.groups.isEmpty, !leaderboard.kind.isPart,
+        guard !leaderboard.form.definition.contest.groups.isEmpty, !leaderboard.kind.isLevel,
             let member = leaderboard.members.table.find(operation.user)
         else { return }
         let changes = leaderboard.groupChanges(by: operation, of: member)

@@ -49,7 +49,7 @@ package struct IdempotencyKeys {
 
     /// Whether the score went to this leaderboard. After a replay, its draft is the one that took it.
     func took(_ known: KnownRequest, _ leaderboard: Leaderboard) -> Bool {
-        [leaderboard.number, shard.partNumber(leaderboard.key.draft)].contains(known.leaderboard)
+        [leaderboard.number, shard.levelNumber(leaderboard.key.draft)].contains(known.leaderboard)
     }
 
     private func knownRequest(_ key: [UInt8], in leaderboard: Leaderboard, at now: Timestamp) throws(Refusal)

@@ -15,7 +15,7 @@ final class ProjectRequests {
     }
 
     /// Consecutive pages with one index.
-    struct Run {
+    struct IndexedPages {
         let pages: Range<Int>
         /// Nil while it is only on disk.
         var index: RequestIndex?
@@ -43,7 +43,7 @@ final class ProjectRequests {
     var firstPage = 0
     /// By number: sealed pages that the store doesn't have yet.
     var unstored: [Int: RequestPage] = [:]
-    var runs: [Run] = [] { didSet { absentGroups = .init(repeating: nil) } }
+    var runs: [IndexedPages] = [] { didSet { absentGroups = .init(repeating: nil) } }
     /// How many of the first pages were evicted.
     var evictedCount = 0
     /// The size of the other sealed pages.
@@ -64,7 +64,7 @@ final class ProjectRequests {
     var memoryBytes: Int {
         let own = 320 + open.memoryBytes + unstoredBytes + pages.capacity * MemoryLayout<SealedPage>.stride
         return runs.reduce(own + (merge?.state.result.memoryBytes ?? 0)) {
-            $0 + MemoryLayout<Run>.stride + ($1.index?.memoryBytes ?? 0)
+            $0 + MemoryLayout<IndexedPages>.stride + ($1.index?.memoryBytes ?? 0)
         }
     }
 
@@ -129,7 +129,7 @@ final class ProjectRequests {
         unstored[number] = page
         byteCount += page.byteCount
         let index = RequestIndex(hashes: page.hashes)
-        runs.append(Run(pages: number..<(number + 1), index: index, scopes: page.scopes))
+        runs.append(IndexedPages(pages: number..<(number + 1), index: index, scopes: page.scopes))
         mergeRuns(budget: Self.mergeFactor * max(index.count, 1024), retiring: &retired)
     }
 
@@ -145,7 +145,7 @@ final class ProjectRequests {
             }
             let (older, newer) = (runs[place], runs.remove(at: place + 1))
             retired += StoredPiece.requests([older.serial, newer.serial])
-            runs[place] = Run(
+            runs[place] = IndexedPages(
                 pages: older.pages.lowerBound..<newer.pages.upperBound, index: current.state.result,
                 scopes: older.scopes | newer.scopes)
         }

@@ -131,7 +131,7 @@ extension ProjectRequests {
         var start = firstPage + pages.count - counts.reduce(0, +)
         guard start <= firstPage else { throw .invalid("pages without an index") }
         for count in counts {
-            runs.append(Run(pages: start..<start + count, serial: serials.removeFirst(), isStored: true))
+            runs.append(IndexedPages(pages: start..<start + count, serial: serials.removeFirst(), isStored: true))
             start += count
         }
     }

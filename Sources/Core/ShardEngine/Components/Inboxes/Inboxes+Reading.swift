@@ -1,5 +1,4 @@
 package import Leaderboards
-import RankTrees
 package import ShardModel
 
 extension Inboxes {
@@ -98,11 +97,11 @@ extension Inboxes {
                 if stops.count > Self.levelCountMax { return stops }
                 let value = whole.members.valueName(UInt32(number), dimension: index)
                 let level = BoardSelector(dimension: name, value: String(decoding: value, as: UTF8.self))
-                guard !value.isEmpty, let part = shard.partNumber(of: level, in: whole) else { continue }
+                guard !value.isEmpty, let levelNumber = shard.levelNumber(of: level, in: whole) else { continue }
                 var place = start
                 (place.dimension, place.level) = (index, number)
                 if place != start { place.window = 0 }
-                stops.append((place, level, part))
+                stops.append((place, level, levelNumber))
             }
         }
         return stops

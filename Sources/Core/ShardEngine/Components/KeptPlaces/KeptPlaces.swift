@@ -48,10 +48,10 @@ struct KeptPlaces {
 
     /// Logs a note in a level, after its closings.
     private func keepingPlaces(as erased: ErasedMember, in whole: Leaderboard) -> PlayerErasure.LevelChange {
-        PlayerErasure.LevelChange(byteCount: { 64 + 256 * whole.laggingSeasons(of: $0).count }) { part, record in
-            shard.closeLaggingSeasons(of: part, in: whole, into: &record)
-            guard part.hasClosedSeasons else { return }
-            shard.note(Note.erasedMember(named: part.members.nextPlaceholder), erased, in: part, &record)
+        PlayerErasure.LevelChange(byteCount: { 64 + 256 * whole.laggingSeasons(of: $0).count }) { level, record in
+            shard.closeLaggingSeasons(of: level, in: whole, into: &record)
+            guard level.hasClosedSeasons else { return }
+            shard.note(Note.erasedMember(named: level.members.nextPlaceholder), erased, in: level, &record)
         }
     }
 
@@ -76,8 +76,8 @@ struct KeptPlaces {
 }
 
 extension Leaderboard {
-    /// The hidden rows of a part's season that keep their places, once this leaderboard has closed the season.
-    func keptSlots(ofLevel part: Leaderboard, _ own: SeasonSlot) -> [UInt32] {
+    /// The hidden rows of a level's season that keep their places, once this leaderboard has closed the season.
+    func keptSlots(ofLevel level: Leaderboard, _ own: SeasonSlot) -> [UInt32] {
         guard let board = own.board, let index = index(ofSeason: own.season.id, window: own.window) else { return [] }
         var slot = seasons[index]
         slot.board = board

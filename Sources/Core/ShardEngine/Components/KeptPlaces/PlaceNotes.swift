@@ -6,7 +6,7 @@ struct ErasedMember {
     var hiddenSince: Milestone?
     /// Of their `Pseudonym`. Stored only if it isn't 0, or if more follows.
     var generation = 0
-    /// Only in a part, which has another seed and so can't derive it.
+    /// Only in a level, which has another seed and so can't derive it.
     var pseudonymInWhole: [UInt8]?
     /// Not stored.
     var cachedPseudonym: [UInt8]?

@@ -1,7 +1,7 @@
 import Leaderboards
 import ShardModel
 
-/// The levels of one dimension in order: those with a part, a declaration or a place in the definition. Only a cache.
+/// The levels of one dimension in order: those with scores, a declaration or a place in the definition. Only a cache.
 ///
 /// A row remembers what it has looked up, so that a page needs no keys or notes.
 final class LevelIndex {
@@ -10,8 +10,8 @@ final class LevelIndex {
         /// Nil until it is read, and after its notes have changed.
         var described: Level?
         var isOfficial: Bool?
-        /// May be that of a deleted part, since a shard never reuses a number.
-        var partNumber: UInt32?
+        /// May be that of a deleted level, since a shard never reuses a number.
+        var levelNumber: UInt32?
         /// The last record holder that was read. Pages share its memory.
         var holder: [UInt8] = []
 
@@ -85,7 +85,7 @@ extension Leaderboard {
 
     /// Call this after any note has changed.
     func noteLevelChange(_ key: [UInt8]) {
-        guard form.hasParts, key.starts(with: Note.levels) || key.starts(with: Note.clearingLevels) else { return }
+        guard form.hasLevels, key.starts(with: Note.levels) || key.starts(with: Note.clearingLevels) else { return }
         members.states.levelVersion &+= 1
         let id = LevelID(note: key)
         for index in members.states.levelIndexes where index.dimension == id.dimension {
@@ -96,13 +96,13 @@ extension Leaderboard {
         }
     }
 
-    /// How many levels count against the limit when a part is created. A declared level has reserved its place.
-    func levelCount(besides part: LeaderboardPart) -> Int {
-        let dimension = form.dimension(named: part.dimension.utf8)!
+    /// How many levels count against the limit when a level is created. A declared level has reserved its place.
+    func levelCount(besides level: LevelKey) -> Int {
+        let dimension = form.dimension(named: level.dimension.utf8)!
         let used = members.usedValueCount(dimension: dimension)
         guard hasManagedLevels else { return used }
         let index = levelIndex(of: dimension)
-        return index.contains(Array(part.value.utf8)) ? used : index.rows.count
+        return index.contains(Array(level.value.utf8)) ? used : index.rows.count
     }
 
     fileprivate func listedValues(of dimension: Int) -> [[UInt8]] {

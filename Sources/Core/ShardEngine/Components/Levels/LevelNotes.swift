@@ -1,7 +1,7 @@
 import Leaderboards
 import ShardModel
 
-/// The note about a level that was declared or cleared. The whole has it, so it outlives the level's part.
+/// The note about a level that was declared or cleared. The whole has it, so it outlives the level's rankings.
 struct StoredLevel: Hashable, FieldCoded {
     struct Clear: Hashable, FieldCoded {
         /// The real time. The clear covers the scores that had arrived by then.
@@ -61,8 +61,8 @@ extension Note {
 
 extension Leaderboard {
     /// Whether any level was declared or cleared.
-    var hasManagedLevels: Bool { form.hasParts && hasNotes && members.notes.contains(prefix: Note.levels) }
-    var isClearingLevel: Bool { form.hasParts && hasNotes && members.notes.contains(prefix: Note.clearingLevels) }
+    var hasManagedLevels: Bool { form.hasLevels && hasNotes && members.notes.contains(prefix: Note.levels) }
+    var isClearingLevel: Bool { form.hasLevels && hasNotes && members.notes.contains(prefix: Note.clearingLevels) }
 
     func storedLevel(_ id: LevelID) -> StoredLevel? { hasNotes ? members.notes.decoded(id.note) : nil }
 

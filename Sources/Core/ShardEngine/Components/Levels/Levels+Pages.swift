@@ -6,7 +6,7 @@ package import ShardModel
 extension Levels {
     /// The pieces to load for `page`, once the whole is in memory.
     ///
-    /// - Parameter pins: keep these until the page is read. Otherwise small parts fold, and drop their sealed seasons.
+    /// - Parameter pins: keep these until the page is read. Otherwise small levels fold, and drop their sealed seasons.
     package func missing(for query: LevelQuery, of key: LeaderboardKey, now: Timestamp, pins: inout [AnyObject])
         -> [MissingPiece]
     {
@@ -18,9 +18,9 @@ extension Levels {
         for row in reading.rows {
             switch reading.residency(of: row) {
             case .stored(let stored): missing.append(.leaderboard(stored))
-            case .resident(let part) where !reading.isLive:
-                held.append(part.members)
-                part.lastUse = reading.now
+            case .resident(let level) where !reading.isLive:
+                held.append(level.members)
+                level.lastUse = reading.now
                 missing += shard.missing(for: key, reading.selector(of: row), now: now)
             case .resident, nil: break
             }
@@ -65,10 +65,10 @@ private struct LevelReading {
     private(set) var rows: ArraySlice<LevelIndex.Row> = []
     private(set) var total = 0
     private(set) var hasMore = false
-    /// The parts to load before it is known which levels a player sees.
+    /// The pieces to load before it is known which levels a player sees.
     private(set) var undecided: [MissingPiece] = []
     let season: Season?
-    /// Whether the boards are open, and so in memory with their parts.
+    /// Whether the boards are open, and so in memory with their levels.
     let isLive: Bool
     private let ranking: BoardSelector
     /// Nil if a live reading takes the all-time boards.
@@ -102,13 +102,13 @@ private struct LevelReading {
 
     /// Skips the levels that only hidden or erased players have played, since they may have invented them.
     private mutating func take(_ limit: Int, from rest: ArraySlice<LevelIndex.Row>, seenBy player: [UInt8]) {
-        // A part with more entries has a visible player.
+        // A level with more entries has a visible player.
         let entryCountMax = whole.members.unseenCount * (1 + whole.seasons.count)
         var skippedCount = 0
         rows.reserveCapacity(min(limit, rest.count))
         for row in rest {
             switch isOfficial(row) ? nil : residency(of: row) {
-            case .resident(let part)? where part.showsNobody(to: player):
+            case .resident(let level)? where level.showsNobody(to: player):
                 skippedCount += 1
                 continue
             case .stored(let stored)? where stored.size.entries <= entryCountMax:
@@ -143,18 +143,18 @@ private struct LevelReading {
     }
 
     func residency(of row: LevelIndex.Row) -> Shard.Residency? {
-        if let number = row.partNumber, let known = shard.leaderboards[number] { return known }
+        if let number = row.levelNumber, let known = shard.leaderboards[number] { return known }
         guard whole.members.number(of: row.value, dimension: dimension) != nil else { return nil }
-        row.partNumber = shard.partNumber(of: selector(of: row), in: whole)
-        return row.partNumber.flatMap { shard.leaderboards[$0] }
+        row.levelNumber = shard.levelNumber(of: selector(of: row), in: whole)
+        return row.levelNumber.flatMap { shard.leaderboards[$0] }
     }
 
     func board(of row: LevelIndex.Row) throws(Refusal) -> Board? {
-        guard case .resident(let part)? = residency(of: row) else { return nil }
-        part.lastUse = now
+        guard case .resident(let level)? = residency(of: row) else { return nil }
+        level.lastUse = now
         guard isLive else { return try shard.view(of: whole, selector(of: row), now: now).board }
-        guard let liveSeason else { return part.allTime }
-        return part.board(named: liveSeason)
+        guard let liveSeason else { return level.allTime }
+        return level.board(named: liveSeason)
     }
 }
 

@@ -15,7 +15,7 @@ package struct Levels {
         let old = level.settings
         level.settings = try settings?.checked(for: whole.form.definition.columns[0])
         if level.settings == old { return change(of: id, in: whole, isChange: false) }
-        let (index, limit) = (whole.levelIndex(of: id.dimension), shard.settings.partCountMax)
+        let (index, limit) = (whole.levelIndex(of: id.dimension), shard.settings.levelCountMax)
         if !index.contains(id.value), index.rows.count >= limit {
             throw .limitReached(what: "values of dimension \(whole.definition.dimensions[id.dimension])", limit: limit)
         }
@@ -77,7 +77,7 @@ package struct Levels {
         throws(Refusal)
     {
         // Clearing the leaderboard copies all these notes in one record.
-        let limit = 2 * shard.settings.partCountMax
+        let limit = 2 * shard.settings.levelCountMax
         if whole.members.notes[id.note] == nil {
             var count = 0
             whole.members.notes.forEachNote(withPrefix: Note.levels) { _, _ in count += 1 }

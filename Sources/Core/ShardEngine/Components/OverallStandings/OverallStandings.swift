@@ -14,7 +14,7 @@ package struct OverallStandings {
     struct State {
         /// By the number of the whole.
         var caches: [UInt32: Cache] = [:]
-        /// By the number of the part: its cache, and its index in that cache's `parts`.
+        /// By the level's number: its cache, and its index in that cache's `levels`.
         var observed: [UInt32: (cache: Cache, index: UInt32)] = [:]
     }
 
@@ -24,8 +24,8 @@ package struct OverallStandings {
         /// Keeps the whole from being folded, which would reset its version counters.
         private let members: Members
         var tables: [SeasonName?: StandingsTable] = [:]
-        var parts: [UInt32] = []
-        /// Indices of `parts`.
+        var levels: [UInt32] = []
+        /// Indices of `levels`.
         let changed = SlotQueue()
         var changeCount = 0
 
@@ -77,7 +77,7 @@ package struct OverallStandings {
     }
 
     @inline(never)
-    func noteChange(ofPart number: UInt32) {
+    func noteChange(ofLevel number: UInt32) {
         guard let (cache, index) = shard.states.overall.observed[number] else { return }
         cache.changed.insert(index)
         cache.changeCount += 1
@@ -86,7 +86,7 @@ package struct OverallStandings {
     /// Stores the terms with a season that closes.
     func fixTerms(of slot: Leaderboard.SeasonSlot, in whole: Leaderboard, into record: inout RecordBuilder) {
         guard let rule = whole.form.definition.contest.standings else { return }
-        if whole.hasManagedLevels { record.work += shard.partNumbers(of: whole).count / 4 }
+        if whole.hasManagedLevels { record.work += shard.levelNumbers(of: whole).count / 4 }
         shard.setNote(slot.note.standingsTerms, StandingsTerms(rule, in: whole).encoded, in: whole, &record)
     }
 
@@ -143,11 +143,11 @@ package struct OverallStandings {
         }
         let table = cache.tables[season]!
         table.lastUse = max(now, shard.time)
-        table.review(source, parts: cache.parts)
+        table.review(source, levelNumbers: cache.levels)
         return (table, source)
     }
 
-    /// Also tells its tables which parts have changed.
+    /// Also tells its tables which levels have changed.
     private func cache(of whole: Leaderboard) -> Cache {
         if state.caches[whole.number]?.whole !== whole {
             drop(whole.number)
@@ -156,19 +156,19 @@ package struct OverallStandings {
         }
         let cache = state.caches[whole.number]!
         var changed: [UInt32] = []
-        while let index = cache.changed.next() { changed.append(cache.parts[Int(index)]) }
+        while let index = cache.changed.next() { changed.append(cache.levels[Int(index)]) }
         if !changed.isEmpty { for table in cache.tables.values { table.noteChanges(cache.changeCount, of: changed) } }
         cache.changeCount = 0
-        observe(shard.partNumbers(of: whole), for: cache)
+        observe(shard.levelNumbers(of: whole), for: cache)
         return cache
     }
 
-    private func observe(_ parts: [UInt32], for cache: Cache) {
-        defer { cache.parts = parts }
-        guard parts != cache.parts else { return }
-        let same = zip(parts, cache.parts).prefix { $0 == $1 }.count
-        for part in cache.parts[same...] where state.observed[part]?.cache === cache { state.observed[part] = nil }
-        for index in same..<parts.count { state.observed[parts[index]] = (cache, UInt32(index)) }
+    private func observe(_ levels: [UInt32], for cache: Cache) {
+        defer { cache.levels = levels }
+        guard levels != cache.levels else { return }
+        let same = zip(levels, cache.levels).prefix { $0 == $1 }.count
+        for level in cache.levels[same...] where state.observed[level]?.cache === cache { state.observed[level] = nil }
+        for index in same..<levels.count { state.observed[levels[index]] = (cache, UInt32(index)) }
     }
 }
 

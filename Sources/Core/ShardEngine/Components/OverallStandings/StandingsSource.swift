@@ -35,10 +35,10 @@ struct StandingsSource {
         return .init(rule: rule, column: column)
     }
 
-    /// Whether a part exists, belongs to the rule's dimension and isn't retired.
-    func counts(_ part: UInt32) -> Bool {
-        let prefix = LeaderboardPart(whole: whole.key, dimension: rule.dimension, value: "").key.id.utf8
-        guard let id = shard.leaderboards[part]?.key.id.utf8, id.starts(with: prefix),
+    /// Whether a level exists, belongs to the rule's dimension and isn't retired.
+    func counts(_ level: UInt32) -> Bool {
+        let prefix = LevelKey(whole: whole.key, dimension: rule.dimension, value: "").key.id.utf8
+        guard let id = shard.leaderboards[level]?.key.id.utf8, id.starts(with: prefix),
             let dimension = whole.form.dimension(named: rule.dimension.utf8)
         else { return false }
         let value = Array(id.dropFirst(prefix.count))
@@ -46,19 +46,19 @@ struct StandingsSource {
         return whole.members.number(of: value, dimension: dimension).map(terms.isRetired) == false
     }
 
-    /// Doesn't unfold the part.
-    func mayHidePlayers(_ part: UInt32) -> Bool {
-        guard case .resident(let leaderboard)? = shard.leaderboards[part] else { return true }
+    /// Doesn't unfold the level.
+    func mayHidePlayers(_ level: UInt32) -> Bool {
+        guard case .resident(let leaderboard)? = shard.leaderboards[level] else { return true }
         return leaderboard.awake?.members.hasMarks == true
     }
 
-    /// Nil if the part has no such season, or if its all-time board stands in for it.
-    func slot(in part: Leaderboard) -> Leaderboard.SeasonSlot? {
-        guard slot != nil, board(of: part)?.isAllTime != true else { return nil }
-        return (try? part.index(of: selector, now: now)).map { part.seasons[$0] }
+    /// Nil if the level has no such season, or if its all-time board stands in for it.
+    func slot(in level: Leaderboard) -> Leaderboard.SeasonSlot? {
+        guard slot != nil, board(of: level)?.isAllTime != true else { return nil }
+        return (try? level.index(of: selector, now: now)).map { level.seasons[$0] }
     }
 
-    func board(of part: Leaderboard) -> Board? { try? shard.view(of: whole, in: part, selector, now: now).board }
+    func board(of level: Leaderboard) -> Board? { try? shard.view(of: whole, in: level, selector, now: now).board }
 
     func keptSlots(of board: Board) -> [UInt32] {
         guard var slot else { return [] }

@@ -12,7 +12,7 @@ final class StandingsTable {
         let column: Column
     }
 
-    /// What can change the shares of a level without a change of its part.
+    /// What can change the shares of a level without a change of its entries.
     private struct Conditions: Equatable {
         var definition: UInt32 = 0
         var levels: UInt64 = 0
@@ -31,9 +31,9 @@ final class StandingsTable {
     /// A request has asked for it, and hasn't read it yet.
     var isAwaited = false
 
-    /// By the number of the part.
+    /// By the number of the level.
     private var levels: [UInt32: LevelShares] = [:]
-    private var parts: [UInt32] = []
+    private var levelNumbers: [UInt32] = []
     private var stale: Set<UInt32> = []
     /// The same, with the next one last.
     private var staleInOrder: [UInt32] = []
@@ -41,9 +41,9 @@ final class StandingsTable {
     private var leaving: [LevelShares] = []
     private var conditions = Conditions()
     private var (banVersion, hidingVersion): (UInt64?, UInt64?)
-    /// Changes of parts since the last step, which the next must outpace.
+    /// Changes of levels since the last step, which the next must outpace.
     private var changeCount = 0
-    /// Keeps the part whose season is being loaded from being folded, which would drop that season again.
+    /// Keeps the level whose season is being loaded from being folded, which would drop that season again.
     private var pinned: Members?
 
     init(_ basis: Basis, of whole: Leaderboard) {
@@ -66,9 +66,9 @@ final class StandingsTable {
         return levels.values.reduce(leaving.reduce(own) { $0 + $1.memoryBytes }) { $0 + $1.memoryBytes }
     }
 
-    func noteChanges(_ count: Int, of parts: [UInt32]) {
+    func noteChanges(_ count: Int, of levelNumbers: [UInt32]) {
         changeCount += count
-        for part in parts { markStale(part) }
+        for number in levelNumbers { markStale(number) }
     }
 
     func discard() {
@@ -77,26 +77,26 @@ final class StandingsTable {
         if memoryBytes >= Allocator.largeByteCount { Allocator.free(self) }
     }
 
-    /// Finds the levels that are stale although their parts haven't changed.
-    func review(_ source: StandingsSource, parts present: [UInt32]) {
+    /// Finds the levels that are stale although their entries haven't changed.
+    func review(_ source: StandingsSource, levelNumbers present: [UInt32]) {
         let (whole, isClosed) = (source.whole, source.slot?.isClosed == true)
-        if present != parts {
-            for part in Set(present).symmetricDifference(parts) { markStale(part) }
+        if present != levelNumbers {
+            for number in Set(present).symmetricDifference(levelNumbers) { markStale(number) }
         }
-        parts = present
+        levelNumbers = present
         let new = Conditions(
             definition: whole.form.definition.version, levels: source.terms == nil ? whole.members.levelVersion : 0,
             isClosed: isClosed)
-        if new != conditions { for part in parts { invalidate(part) } }
+        if new != conditions { for number in levelNumbers { invalidate(number) } }
         conditions = new
-        // A part on disk follows the project's bans only when it is loaded, and reviews decide which places are kept.
+        // A level on disk follows the project's bans only when it is loaded, and reviews decide which places are kept.
         let (bans, hiding) = (whole.account?.banListVersion, isClosed ? whole.members.hidingVersion : nil)
         guard bans != banVersion || hiding != hidingVersion else { return }
-        for (part, level) in levels {
+        for (number, level) in levels {
             if level.hasHiddenRows {
-                invalidate(part)
-            } else if bans != banVersion, source.mayHidePlayers(part) {
-                markStale(part)
+                invalidate(number)
+            } else if bans != banVersion, source.mayHidePlayers(number) {
+                markStale(number)
             }
         }
         (banVersion, hidingVersion) = (bans, hiding)
@@ -106,10 +106,10 @@ final class StandingsTable {
     func advance(_ source: StandingsSource) -> MissingPiece? {
         var budget = Self.stepBudget + 32 * min(changeCount, 1024)
         changeCount = 0
-        while budget > 0, let part = staleInOrder.last {
+        while budget > 0, let number = staleInOrder.last {
             budget -= 4
-            if let piece = update(part, source, budget: &budget) { return piece }
-            if levels[part]?.isCurrent != false { stale.remove(staleInOrder.removeLast()) }
+            if let piece = update(number, source, budget: &budget) { return piece }
+            if levels[number]?.isCurrent != false { stale.remove(staleInOrder.removeLast()) }
         }
         while budget > 0, leaving.last?.withdraw(budget: &budget) == true { leaving.removeLast() }
         totals.settle(board, budget: &budget)
@@ -117,13 +117,13 @@ final class StandingsTable {
         return nil
     }
 
-    private func markStale(_ part: UInt32) {
-        if stale.insert(part).inserted { staleInOrder.append(part) }
+    private func markStale(_ number: UInt32) {
+        if stale.insert(number).inserted { staleInOrder.append(number) }
     }
 
-    private func invalidate(_ part: UInt32) {
-        levels[part]?.seal = nil
-        markStale(part)
+    private func invalidate(_ number: UInt32) {
+        levels[number]?.seal = nil
+        markStale(number)
     }
 
     private func update(_ number: UInt32, _ source: StandingsSource, budget: inout Int) -> MissingPiece? {
@@ -132,16 +132,16 @@ final class StandingsTable {
             return nil
         }
         if let piece = source.shard.missing(numbered: number) { return piece }
-        let part = source.shard.residentLeaderboard(number)
-        if part.isResting { budget -= 32 }
-        let own = source.slot(in: part)
-        let seal = own.flatMap(part.seal)
+        let levelBoard = source.shard.residentLeaderboard(number)
+        if levelBoard.isResting { budget -= 32 }
+        let own = source.slot(in: levelBoard)
+        let seal = own.flatMap(levelBoard.seal)
         if seal != nil, let level = levels[number], level.seal == seal, level.isCurrent { return nil }
         if let own, own.board == nil {
-            pinned = part.members
+            pinned = levelBoard.members
             return .season(leaderboard: number, window: own.window, season: own.season.id)
         }
-        guard let board = source.board(of: part) else {
+        guard let board = source.board(of: levelBoard) else {
             remove(number)
             return nil
         }
@@ -157,8 +157,8 @@ final class StandingsTable {
         return nil
     }
 
-    private func remove(_ part: UInt32) {
-        guard let level = levels.removeValue(forKey: part) else { return }
+    private func remove(_ number: UInt32) {
+        guard let level = levels.removeValue(forKey: number) else { return }
         level.stopObserving()
         leaving.append(level)
     }

@@ -41,7 +41,7 @@ extension Leaderboard {
     }
 
     func standingsTerms(of slot: SeasonSlot?) -> StandingsTerms? {
-        guard form.hasParts, hasNotes, let slot, slot.isClosed else { return nil }
+        guard form.hasLevels, hasNotes, let slot, slot.isClosed else { return nil }
         return members.notes.decoded(slot.note.standingsTerms)
     }
 }

@@ -91,7 +91,7 @@ extension Reconciliation {
         {
             shard.setEnd(season.end, ofSeason: name.id, of: window, in: whole, into: &record)
         }
-        for leaderboard in wholeAndParts {
+        for leaderboard in wholeAndLevels {
             guard let index = leaderboard.index(ofSeason: name.id, window: name.window),
                 !leaderboard.seasons[index].isClosed
             else { continue }

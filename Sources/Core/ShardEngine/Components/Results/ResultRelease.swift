@@ -25,7 +25,7 @@ struct ResultRelease: TimedWork {
         if withheld.scope == .leaderboard { return whole.missingBoards(of: [whole.seasons[index]]) }
         let selector = whole.seasons[index].selector(withheld.scope)
         // Folding a level would drop the season that is loaded for this.
-        if let number = shard.partNumber(of: selector, in: whole), let level = try? shard.loaded(number) {
+        if let number = shard.levelNumber(of: selector, in: whole), let level = try? shard.loaded(number) {
             pinned.append(level.members)
         }
         return shard.missing(for: whole.key, selector, now: now)

@@ -36,9 +36,9 @@ extension Results {
     private func unclaimedSeasons(of user: [UInt8], _ selector: BoardSelector, in whole: Leaderboard) -> [BoardSelector]
     {
         guard whole.hasNotes, let member = whole.members.find(user), !whole.members.isHidden(member) else { return [] }
-        if let number = shard.partNumber(of: selector, in: whole),
-            case .resident(let part)? = shard.leaderboards[number],
-            user.withUnsafeBytes(part.findMember) == nil
+        if let number = shard.levelNumber(of: selector, in: whole),
+            case .resident(let level)? = shard.leaderboards[number],
+            user.withUnsafeBytes(level.findMember) == nil
         {
             return []
         }

@@ -29,8 +29,8 @@ extension Results {
         var pieces: [MissingPiece] = []
         for _ in 0..<Self.stepCountMax {
             guard let scope = pass.next(in: whole) else { break }
-            if let number = partNumber(of: scope, season), case .resident(let part)? = shard.leaderboards[number] {
-                pinned.append(part.members)
+            if let number = levelNumber(of: scope, season), case .resident(let level)? = shard.leaderboards[number] {
+                pinned.append(level.members)
             }
             pieces += missing(toVisit: scope, season, at: now)
         }
@@ -52,7 +52,7 @@ extension Results {
         return record.operationCount - count
     }
 
-    /// Finishes sealing at once. Precondition: all parts are in memory.
+    /// Finishes sealing at once. Precondition: all levels are in memory.
     func sealLevels(of slot: Leaderboard.SeasonSlot, in whole: Leaderboard, _ record: inout RecordBuilder) {
         guard whole[slot.note.result]?.levels?.stage == .sealing else { return }
         _ = advance(LevelPass(season: slot.name), in: whole, &record) { _ in true }
@@ -118,7 +118,7 @@ extension Results {
 
     private func missing(toVisit scope: RewardScope, _ season: PassedSeason, at now: Timestamp) -> [MissingPiece] {
         if season.isSealing {
-            return partNumber(of: scope, season).flatMap(shard.missing(numbered:)).map { [$0] } ?? []
+            return levelNumber(of: scope, season).flatMap(shard.missing(numbered:)).map { [$0] } ?? []
         }
         guard season.hasRewards(in: scope) else { return [] }
         return shard.missing(for: season.whole.key, season.slot.selector(scope), now: now)
@@ -127,17 +127,17 @@ extension Results {
     /// Returns the ranking's share of `LevelResults.checksum`.
     private func seal(_ scope: RewardScope, _ season: PassedSeason, _ record: inout RecordBuilder) -> UInt64 {
         if scope == .standings { return IDHash(of: season.whole.standingsTerms(of: season.slot)?.encoded ?? []).value }
-        guard let part = partNumber(of: scope, season).map(shard.residentLeaderboard) else { return 0 }
+        guard let level = levelNumber(of: scope, season).map(shard.residentLeaderboard) else { return 0 }
         func own() -> Leaderboard.SeasonSlot? {
-            part.index(ofSeason: season.slot.season.id, window: season.slot.window).map { part.seasons[$0] }
+            level.index(ofSeason: season.slot.season.id, window: season.slot.window).map { level.seasons[$0] }
         }
-        if let open = own(), !open.isClosed { shard.close(open, of: part, into: &record) }
+        if let open = own(), !open.isClosed { shard.close(open, of: level, into: &record) }
         guard let sealed = own(), sealed.entryCount > 0 else { return 0 }
         return IDHash(of: scope.encoded + sealed.content.encoded).value
     }
 
-    private func partNumber(of scope: RewardScope, _ season: PassedSeason) -> UInt32? {
-        scope == .standings ? nil : shard.partNumber(of: season.slot.selector(scope), in: season.whole)
+    private func levelNumber(of scope: RewardScope, _ season: PassedSeason) -> UInt32? {
+        scope == .standings ? nil : shard.levelNumber(of: season.slot.selector(scope), in: season.whole)
     }
 }
 
@@ -179,17 +179,17 @@ extension LevelPass {
 extension Leaderboard {
     /// The first unfinished pass.
     var levelPass: LevelPass? {
-        guard form.hasParts, hasNotes, let key = members.notes.firstKey(from: Note.levelPasses),
+        guard form.hasLevels, hasNotes, let key = members.notes.firstKey(from: Note.levelPasses),
             key.starts(with: Note.levelPasses)
         else { return nil }
         return members.notes.decoded(key)
     }
 
-    /// Whether a surplus season of this leaderboard, or of one of its parts, must stay for the sake of a result.
-    func needs(_ slot: SeasonSlot, ofPart isPart: Bool) -> Bool {
+    /// Whether a surplus season of this leaderboard, or of one of its levels, must stay for the sake of a result.
+    func needs(_ slot: SeasonSlot, ofLevel isLevel: Bool) -> Bool {
         if isHeld(slot) { return true }
-        guard form.hasParts else { return false }
-        guard isPart else { return members.notes[Note.levelPass(of: slot.note)] != nil }
+        guard form.hasLevels else { return false }
+        guard isLevel else { return members.notes[Note.levelPass(of: slot.note)] != nil }
         guard let own = index(ofSeason: slot.season.id, window: slot.window).map({ seasons[$0] }) else { return false }
         return own.isClosed ? keepsLevelPlaces(in: own) : pendingRewards(of: own).involveLevels
     }

@@ -40,7 +40,7 @@ package struct Results {
     /// Stores the rules of a season that has just closed, and settles its result unless claims are held.
     private func storeResult(ofSeasonAt index: Int, in leaderboard: Leaderboard, into record: inout RecordBuilder) {
         let slot = leaderboard.seasons[index]
-        guard !leaderboard.kind.isPart, leaderboard.definition.windows.contains(where: { $0.name == slot.window })
+        guard !leaderboard.kind.isLevel, leaderboard.definition.windows.contains(where: { $0.name == slot.window })
         else {
             return
         }
@@ -50,7 +50,7 @@ package struct Results {
         let closesEarly = leaderboard.earlyClosing(of: slot.season, window: slot.window) != nil
         guard hold != nil || closesEarly || leaderboard.hasResult(slot) else { return }
         var result = StoredResult(closedAt: now, hold: hold)
-        // Parts don't know that a tournament closes early.
+        // Levels don't know that a tournament closes early.
         if rewards.involveLevels || closesEarly && leaderboard.form.definition.contest.standings != nil {
             result.levels = LevelResults(stage: .sealing, checksum: 0)
         }
@@ -241,6 +241,6 @@ extension Leaderboard {
 
     /// Whether rewards or overall standings depend on the levels of a closed season.
     func keepsLevelPlaces(in slot: SeasonSlot) -> Bool {
-        form.hasParts && slot.isClosed && (self[slot.note.result]?.levels != nil || standingsRule(in: slot) != nil)
+        form.hasLevels && slot.isClosed && (self[slot.note.result]?.levels != nil || standingsRule(in: slot) != nil)
     }
 }

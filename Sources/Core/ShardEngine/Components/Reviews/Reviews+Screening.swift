@@ -56,17 +56,17 @@ extension Reviews {
         of checker: RuleChecker, for operation: SubmissionOperation, by member: UInt32?, in whole: Leaderboard,
         at now: Timestamp
     ) -> [RuleChecker.Finding] {
-        guard whole.form.hasParts, case var parts = whole.parts(of: operation.attributes), !parts.isEmpty else {
+        guard whole.form.hasLevels, case var levels = whole.levels(of: operation.attributes), !levels.isEmpty else {
             return checker.findings(for: operation, by: member, in: whole.allTime, at: now)
         }
-        parts.sort { $0.dimension < $1.dimension }
-        let boards = parts.map { shard.number(of: $0, in: whole).map(shard.residentLeaderboard)?.allTime }
-        let first = whole.form.definition.dimensions.first { name in parts.contains { $0.dimension == name } }
-        let main = parts.firstIndex { $0.dimension == first } ?? 0
+        levels.sort { $0.dimension < $1.dimension }
+        let boards = levels.map { shard.number(of: $0, in: whole).map(shard.residentLeaderboard)?.allTime }
+        let first = whole.form.definition.dimensions.first { name in levels.contains { $0.dimension == name } }
+        let main = levels.firstIndex { $0.dimension == first } ?? 0
         var findings = checker.findings(
             for: operation, by: member, in: whole.allTime, levels: boards, main: main, at: now)
         for index in findings.indices where findings[index].rule.kind != .pace {
-            findings[index].levels = parts.map { FeedEvent.Dimension(name: $0.dimension, value: $0.value) }
+            findings[index].levels = levels.map { FeedEvent.Dimension(name: $0.dimension, value: $0.value) }
         }
         return findings
     }
@@ -75,27 +75,27 @@ extension Reviews {
         throws(ScoreError) -> Bool
     {
         if try whole.improves(operation, with: value, of: whole.members.table.find(operation.user)) { return true }
-        for name in whole.parts(of: operation.attributes) {
-            guard let part = shard.number(of: name, in: whole).map(shard.residentLeaderboard) else { return true }
-            if try part.improves(operation, with: value, of: part.members.table.find(operation.user)) { return true }
-            // A part opens its seasons after the whole has taken the score.
+        for name in whole.levels(of: operation.attributes) {
+            guard let level = shard.number(of: name, in: whole).map(shard.residentLeaderboard) else { return true }
+            if try level.improves(operation, with: value, of: level.members.table.find(operation.user)) { return true }
+            // A level opens its seasons after the whole has taken the score.
             for slot in whole.slots(at: operation.at)
             where !slot.isClosed && !whole.showsAllTime(slot.window) && operation.lateSeason(of: slot.window) == nil {
                 guard whole.form.windowNames.contains(slot.window) else { continue }
-                if part.index(ofSeasonAt: operation.at, window: slot.window) == nil { return true }
+                if level.index(ofSeasonAt: operation.at, window: slot.window) == nil { return true }
             }
         }
         return false
     }
 
-    /// The parts to load before a score, because a rule may hide its player in all of them.
+    /// The levels to load before a score, because a rule may hide its player in all of them.
     func missingForRules(of leaderboard: Leaderboard) -> [MissingPiece] {
         guard shard.hasStored, leaderboard.hasNotes, let checker = leaderboard.members.ruleChecker,
             checker.canHide,
-            checker.partsLoadedAt != shard.bookkeeping.evictionCount
+            checker.levelsLoadedAt != shard.bookkeeping.evictionCount
         else { return [] }
-        let missing = leaderboard.form.definition.runDimensions.isEmpty ? [] : shard.missingParts(of: leaderboard)
-        if missing.isEmpty { checker.partsLoadedAt = shard.bookkeeping.evictionCount }
+        let missing = leaderboard.form.definition.runDimensions.isEmpty ? [] : shard.missingLevels(of: leaderboard)
+        if missing.isEmpty { checker.levelsLoadedAt = shard.bookkeeping.evictionCount }
         return missing
     }
 

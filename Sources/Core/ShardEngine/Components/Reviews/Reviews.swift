@@ -91,7 +91,7 @@ package struct Reviews {
 
     func reviewable(_ key: LeaderboardKey, at now: Timestamp) throws(Refusal) -> Leaderboard {
         let leaderboard = try shard.defined(key, at: now)
-        if leaderboard.kind.isPart { throw .unknownLeaderboard }
+        if leaderboard.kind.isLevel { throw .unknownLeaderboard }
         return leaderboard
     }
     var evictedPaceBytes: Int { state.evictedCheckers.values.reduce(0) { $0 + ($1.pace?.memoryBytes ?? 0) } }
@@ -116,28 +116,29 @@ package struct Reviews {
         state.evictedCheckers = state.evictedCheckers.filter { $0.value.pace?.hasScores(at: now) == true }
     }
 
-    /// Makes a player's marks agree with their reviews, in a leaderboard and its parts.
+    /// Makes a player's marks agree with their reviews, in a leaderboard and its levels.
     ///
     /// - Parameter isBanned: nil to leave the moderator's ban as it is
     func updateHiding(
         of user: [UInt8], isBanned: Bool? = nil, in leaderboard: Leaderboard, _ record: inout RecordBuilder
     ) {
         let marks = leaderboard.marks(of: user, isBanned: isBanned)
-        // Most reviews hide nobody, and the rest takes as long as there are seasons and parts.
+        // Most reviews hide nobody, and the rest takes as long as there are seasons and levels.
         if marks == leaderboard.localMarks(of: user) { return }
         let leaders = shard.leaders(of: leaderboard, watching: user)
-        // `missingForRules` loads them. Even without that, `submitToParts` hides the score itself.
-        let hasParts = !leaderboard.form.definition.runDimensions.isEmpty && shard.missingParts(of: leaderboard).isEmpty
-        // Each part is asked for the player.
-        if hasParts { record.work += shard.partNumbers(of: leaderboard).count / 32 }
+        // `missingForRules` loads them. Even without that, `submitToLevels` hides the score itself.
+        let hasLevels =
+            !leaderboard.form.definition.runDimensions.isEmpty && shard.missingLevels(of: leaderboard).isEmpty
+        // Each level is asked for the player.
+        if hasLevels { record.work += shard.levelNumbers(of: leaderboard).count / 32 }
         // So is each crowded season, twice.
         if let seasons = leaderboard.seasonsByMember {
             record.work += seasons.crowded.count / 16 + (leaders?.rankings.count ?? 0)
         }
-        let parts = hasParts ? shard.partNumbers(of: leaderboard).map(shard.residentLeaderboard) : []
-        let levels = shard.leaders(among: parts, having: user)
+        let levelBoards = hasLevels ? shard.levelNumbers(of: leaderboard).map(shard.residentLeaderboard) : []
+        let levels = shard.leaders(among: levelBoards, having: user)
         record.work += levels.count
-        shard.setMarks(marks, of: user, on: leaderboard, includingParts: hasParts, into: &record)
+        shard.setMarks(marks, of: user, on: leaderboard, includingLevels: hasLevels, into: &record)
         shard.announceLeaders(since: leaders, into: &record)
         for leaders in levels { shard.announceLeaders(since: leaders, into: &record) }
     }

@@ -13,8 +13,8 @@ final class RuleChecker {
 
     let pace: PaceWindow?
     let canHide: Bool
-    /// The shard's `evictionCount` when all parts of the leaderboard were last found in memory.
-    var partsLoadedAt: Int?
+    /// The shard's `evictionCount` when all levels of the leaderboard were last found in memory.
+    var levelsLoadedAt: Int?
 
     private let rules: [ReviewRule]
     let column: Column

@@ -70,7 +70,7 @@ package struct RunTickets {
             var ticket = try? Ticket.decode(decoded.dropLast(Ticket.signatureByteCount)),
             ticket.startedAt.milliseconds >= 0, ticket.startedAt <= now.advanced(by: shard.settings.futureTolerance)
         else { throw .objection(.runInvalid) }
-        let (season, levels) = (seedSeason(of: whole, at: ticket.startedAt), whole.parts(of: operation.attributes))
+        let (season, levels) = (seedSeason(of: whole, at: ticket.startedAt), whole.levels(of: operation.attributes))
         guard rule.seed == .fresh || season != nil,
             let expected = ticket.sign(for: operation.user, on: levels, season: season?.name, in: whole),
             MAC.secret(expected, matches: text)
@@ -115,17 +115,17 @@ package struct RunTickets {
 
     /// Refuses now what would refuse the score, so that nobody plays in vain.
     private func playableLevels(_ attributes: UnsafeRawBufferPointer, of whole: Leaderboard) throws(Refusal)
-        -> [LeaderboardPart]
+        -> [LevelKey]
     {
         try whole.check(attributes: attributes)
-        let levels = whole.parts(of: attributes)
+        let levels = whole.levels(of: attributes)
         for level in levels where whole.storedLevel(level.value, of: level.dimension)?.settings?.isRetired == true {
             throw .objection(.levelRetired)
         }
         return levels
     }
 
-    private func lastClear(of levels: [LeaderboardPart], in whole: Leaderboard) -> Timestamp? {
+    private func lastClear(of levels: [LevelKey], in whole: Leaderboard) -> Timestamp? {
         guard whole.hasManagedLevels else { return nil }
         return levels.compactMap { whole.storedLevel($0.value, of: $0.dimension)?.clears.last?.time(in: whole) }.max()
     }

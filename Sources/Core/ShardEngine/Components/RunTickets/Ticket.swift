@@ -23,7 +23,7 @@ struct Ticket: FieldCoded {
     ///
     /// - Parameter season: nil for a fresh seed
     mutating func sign(
-        for user: UnsafeRawBufferPointer, on levels: [LeaderboardPart], season: SeasonName?, in whole: Leaderboard
+        for user: UnsafeRawBufferPointer, on levels: [LevelKey], season: SeasonName?, in whole: Leaderboard
     ) -> String? {
         let notes = whole.members.notes
         guard let seedKey = notes[TicketNote.seedKey], let signingKey = notes[TicketNote.signingKey] else { return nil }

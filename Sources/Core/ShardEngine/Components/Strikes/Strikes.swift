@@ -25,12 +25,12 @@ package struct Strikes {
         try shard.resident(key, at: now).hasStrikes
     }
 
-    /// All parts, if the score's event is too old to name its own.
-    func parts(of score: RecordedScore, in whole: Leaderboard) -> [(number: UInt32, value: FeedEvent.Dimension)] {
+    /// All levels, if the score's event is too old to name its own.
+    func levels(of score: RecordedScore, in whole: Leaderboard) -> [(number: UInt32, value: FeedEvent.Dimension)] {
         let values =
-            score.runDimensions ?? whole.allParts.map { FeedEvent.Dimension(name: $0.dimension, value: $0.value) }
+            score.runDimensions ?? whole.allLevels.map { FeedEvent.Dimension(name: $0.dimension, value: $0.value) }
         return values.compactMap { value in
-            shard.number(of: LeaderboardPart(whole: whole.key, dimension: value.name, value: value.value), in: whole)
+            shard.number(of: LevelKey(whole: whole.key, dimension: value.name, value: value.value), in: whole)
                 .map { ($0, value) }
         }
     }
@@ -38,7 +38,7 @@ package struct Strikes {
     /// Events have the real time, and nothing else says what a test clock showed then.
     func noteRealTime(ofSnapshot slot: Leaderboard.SeasonSlot, in whole: Leaderboard, into record: inout RecordBuilder)
     {
-        guard whole.form.definition.clockOffsetMilliseconds != 0, whole.showsAllTime(slot.window), !whole.kind.isPart
+        guard whole.form.definition.clockOffsetMilliseconds != 0, whole.showsAllTime(slot.window), !whole.kind.isLevel
         else { return }
         shard.note(slot.note.realTime, Milestone(reviewCount: whole.reviewCount, at: record.time), in: whole, &record)
     }

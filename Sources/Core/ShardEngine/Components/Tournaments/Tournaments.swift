@@ -6,7 +6,7 @@ package struct Tournaments {
     let shard: Shard
 
     package func missing(for key: LeaderboardKey, player user: [UInt8]) -> [MissingPiece] {
-        let whole = shard.missing(for: key, withParts: false)
+        let whole = shard.missing(for: key, withLevels: false)
         guard whole.isEmpty, let season = (try? shard.resident(key, at: shard.time))?.missingLastSeason(of: user) else {
             return whole
         }

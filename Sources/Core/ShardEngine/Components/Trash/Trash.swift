@@ -60,7 +60,7 @@ extension Leaderboard {
 
 extension Trash: ShardComponent {
     static var storage: [ComponentStorage] {
-        [.keys(.deleted), .keys(.deletedPart), .notes(["U": [Absence].self, "\u{B0}": Lineage.self])]
+        [.keys(.deleted), .keys(.deletedLevel), .notes(["U": [Absence].self, "\u{B0}": Lineage.self])]
     }
     static let payer = Payer.allowance
 

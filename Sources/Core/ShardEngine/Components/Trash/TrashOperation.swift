@@ -1,7 +1,7 @@
 import Leaderboards
 import ShardModel
 
-/// Operation 60, moves a leaderboard or a part into the trash or out of it. The prefix is that of its
+/// Operation 60, moves a leaderboard or a level into the trash or out of it. The prefix is that of its
 /// `DeletedLeaderboard`, and is empty on the way out.
 ///
 /// The number stays, so remembered requests still refer to it.

@@ -82,7 +82,7 @@ final class RunCheck {
     }
 
     var search = RestingPass()
-    /// The leaderboard and its parts that are left to search, the next one last.
+    /// The leaderboard and its levels that are left to search, the next one last.
     var owners: [UInt32] = []
     /// What is left of the next owner. Nil before it is begun.
     var rankings: [SeasonName?]?
@@ -286,7 +286,7 @@ extension Leaderboard {
     /// The last rank that needs a verdict in a ranking. Nil if all do, since rank doesn't bound a score's effect.
     ///
     /// - Parameter window: nil for all-time
-    func verifiedDepth(window: String?, level: LeaderboardPart?) -> Int? {
+    func verifiedDepth(window: String?, level: LevelKey?) -> Int? {
         let contest = form.definition.contest
         guard var depth = contest.runs?.verification?.topCount, keepsBestRun, contest.groups.isEmpty,
             contest.standings == nil, contest.tournament == nil

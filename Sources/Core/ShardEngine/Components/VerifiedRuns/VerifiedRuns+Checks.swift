@@ -7,21 +7,21 @@ import ShardModel
 extension VerifiedRuns {
     /// What one step visits.
     private static let searchedEntryCountMax = 2048
-    private static let searchedPartCountMax = 16
+    private static let searchedLevelCountMax = 16
     private static let sweptCountMax = 256
     /// Counts only ranked runs, so that a flood of new scores can't shield an entry from its check.
     private static let backlogMax = 2000
 
     /// Call this instead of closing a season that is due. Returns false if it must close now.
     ///
-    /// - Parameter maySearch: false while the caller goes through a part's seasons, which a search may close
+    /// - Parameter maySearch: false while the caller goes through a level's seasons, which a search may close
     func postpones(
         _ slot: Leaderboard.SeasonSlot, of owner: Leaderboard, maySearch: Bool = true, into record: inout RecordBuilder
     ) -> Bool {
         // A snapshot can't wait, since the all-time ranking goes on changing.
         guard !slot.isDraft, !owner.showsAllTime(slot.window) else { return false }
         let now = owner.time(at: record.time)
-        if owner.kind.isPart {
+        if owner.kind.isLevel {
             guard let whole = shard.inMemory(shard.whole(of: owner.key)) else { return missingWhole(of: owner) != nil }
             guard whole !== owner, whole.hasRunNotes, let own = whole.slot(named: slot.name), !own.isClosed else {
                 return false
@@ -53,11 +53,11 @@ extension VerifiedRuns {
 
     /// The pieces to load for the next `check` or `postpones`.
     func missingForCheck(of owner: Leaderboard, at now: Timestamp) -> [MissingPiece] {
-        if owner.kind.isPart { return missingWhole(of: owner).map { [$0] } ?? [] }
+        if owner.kind.isLevel { return missingWhole(of: owner).map { [$0] } ?? [] }
         guard owner.nextRunCheck != nil else { return [] }
         guard owner.runCheck.search.due <= now else { return [] }
         let numbers = owner.runCheck.search.stepCount > 0 ? owner.runCheck.owners : ownersToSearch(of: owner)
-        return numbers.suffix(Self.searchedPartCountMax).compactMap(shard.missing(numbered:))
+        return numbers.suffix(Self.searchedLevelCountMax).compactMap(shard.missing(numbered:))
     }
 
     /// Takes a step. Returns 1 if it has made progress, otherwise 0.
@@ -77,7 +77,7 @@ extension VerifiedRuns {
         return hasProgress ? 1 : 0
     }
 
-    /// Returns false if it waits for a part to be loaded.
+    /// Returns false if it waits for a level to be loaded.
     private func search(_ whole: Leaderboard, _ record: inout RecordBuilder) -> Bool {
         let check = whole.runCheck
         if check.search.stepCount > 0, check.owners.last.flatMap(shard.missing(numbered:)) != nil { return false }
@@ -96,7 +96,7 @@ extension VerifiedRuns {
                 if owner !== whole { shard.closeLaggingSeasons(of: owner, in: whole, into: &record) }
                 guard search(owner, of: whole, budget: &budget, &record) else { return true }
             }
-            budget -= Self.searchedEntryCountMax / Self.searchedPartCountMax
+            budget -= Self.searchedEntryCountMax / Self.searchedLevelCountMax
             check.owners.removeLast()
             (check.rankings, check.offset) = (nil, 0)
         }
@@ -117,12 +117,12 @@ extension VerifiedRuns {
     {
         guard whole.verifiesRuns, whole.hasUnverifiedScores else { return true }
         let (check, level) = (whole.runCheck, owner.rankedLevel)
-        let part = level.map { LeaderboardPart(whole: whole.key, dimension: $0.name, value: $0.value) }
+        let levelKey = level.map { LevelKey(whole: whole.key, dimension: $0.name, value: $0.value) }
         if check.rankings == nil {
             check.rankings = owner.seasons.filter { !$0.isClosed && !$0.isDraft }.map { $0.name } + [nil]
         }
         while let season = check.rankings?.last {
-            let depth = whole.verifiedDepth(window: season?.window, level: part) ?? .max
+            let depth = whole.verifiedDepth(window: season?.window, level: levelKey) ?? .max
             let board = owner.board(named: season)
             while let board, check.offset < board.visibleCount,
                 let slot = board.ranking.entry(at: check.offset, in: 0)?.slot, board.rank(of: slot).number <= depth
@@ -146,10 +146,10 @@ extension VerifiedRuns {
     }
 
     private func ownersToSearch(of whole: Leaderboard) -> [UInt32] {
-        let needsParts =
+        let needsLevels =
             whole.verifiesRuns && whole.hasUnverifiedScores
             || whole.overtimes.contains { whole.slot(named: $0.season)?.isClosed == true }
-        return (needsParts && whole.form.hasParts ? shard.partNumbers(of: whole) : []) + [whole.number]
+        return (needsLevels && whole.form.hasLevels ? shard.levelNumbers(of: whole) : []) + [whole.number]
     }
 
     private func promote(_ id: RunID, in whole: Leaderboard, _ record: inout RecordBuilder) {
@@ -186,9 +186,9 @@ extension VerifiedRuns {
             && (try? stored.withOperation(in: whole) { $0.lateSeason(of: slot.window) == nil }) == true
     }
 
-    /// A part's leaderboard, if that is on disk and has waiting runs.
-    private func missingWhole(of part: Leaderboard) -> MissingPiece? {
-        guard shard.hasStored, case .leaderboard(let stored)? = shard.missingWhole(shard.whole(of: part.key)),
+    /// A level's leaderboard, if that is on disk and has waiting runs.
+    private func missingWhole(of level: Leaderboard) -> MissingPiece? {
+        guard shard.hasStored, case .leaderboard(let stored)? = shard.missingWhole(shard.whole(of: level.key)),
             stored.runBacklog != nil
         else { return nil }
         return .leaderboard(stored)

@@ -46,9 +46,9 @@ extension VerifiedRuns {
     /// The pieces to load for a verdict on a run that was entered.
     func missing(toReject run: Run, in whole: Leaderboard) -> [MissingPiece] {
         guard let score = unverifiedScore(of: run, in: whole) else { return [] }
-        let parts = score.levels.compactMap { partNumber(of: $0, in: whole).flatMap(shard.missing(numbered:)) }
-        guard parts.isEmpty else { return parts }
-        if !whole.clearsOfAllLevels.isEmpty, case let all = shard.missingParts(of: whole), !all.isEmpty { return all }
+        let levels = score.levels.compactMap { levelNumber(of: $0, in: whole).flatMap(shard.missing(numbered:)) }
+        guard levels.isEmpty else { return levels }
+        if !whole.clearsOfAllLevels.isEmpty, case let all = shard.missingLevels(of: whole), !all.isEmpty { return all }
         return owners(of: score, in: whole).flatMap { owner in
             owner.missingBoards(of: owner.slots(thatMayHave: score).filter { !$0.isDraft })
         }
@@ -64,7 +64,7 @@ extension VerifiedRuns {
     func withdraw(_ run: Run, from whole: Leaderboard, into record: inout RecordBuilder) throws(Refusal) {
         guard let score = unverifiedScore(of: run, in: whole) else { return }
         if whole.hasLaggingLevels || whole.isClearingLevel { throw .objection(.busy) }
-        // Folding a part would drop the seasons that were loaded for this.
+        // Folding a level would drop the seasons that were loaded for this.
         let pinned = owners(of: score, in: whole).map(\.members)
         defer { withExtendedLifetime(pinned) {} }
         let rewrites = rewrites(without: score, in: whole)
@@ -98,7 +98,7 @@ extension VerifiedRuns {
     func freeIfSuperseded(_ score: UnverifiedScore, in whole: Leaderboard, _ record: inout RecordBuilder) {
         let (user, isMember) = (score.user, whole.members.find(score.user) != nil)
         if isMember {
-            for level in score.levels where partNumber(of: level, in: whole).flatMap(shard.missing(numbered:)) != nil {
+            for level in score.levels where levelNumber(of: level, in: whole).flatMap(shard.missing(numbered:)) != nil {
                 return
             }
             for owner in owners(of: score, in: whole) {
@@ -175,9 +175,11 @@ extension VerifiedRuns {
                 if let lastClear, slot?.isClosed != true {
                     let own = level.map { whole.storedLevel($0.value, of: $0.name)?.clears.last?.at } ?? lastClear
                     if let own { candidates.removeAll { $0.at <= own } }
-                    for number in level == nil ? shard.partNumbers(of: whole) : [] {
-                        let part = shard.residentLeaderboard(number)
-                        guard user.withUnsafeBytes(part.hasMember), let entry = remaining(in: part, slot?.name) else {
+                    for number in level == nil ? shard.levelNumbers(of: whole) : [] {
+                        let levelBoard = shard.residentLeaderboard(number)
+                        guard user.withUnsafeBytes(levelBoard.hasMember),
+                            let entry = remaining(in: levelBoard, slot?.name)
+                        else {
                             continue
                         }
                         candidates.append(entry)
@@ -255,7 +257,7 @@ extension VerifiedRuns {
         }
         return UnverifiedScore(
             run: id ?? RunID(value: 0), user: Array(operation.user), score: operation.score, at: operation.at,
-            levels: whole.parts(of: operation.attributes).map { .init(name: $0.dimension, value: $0.value) },
+            levels: whole.levels(of: operation.attributes).map { .init(name: $0.dimension, value: $0.value) },
             seasons: slots.map(\.name))
     }
 
@@ -273,22 +275,23 @@ extension VerifiedRuns {
     }
 
     private func entry(of user: [UInt8], in ranking: RankedEntry, of whole: Leaderboard) -> StoredEntry? {
-        let owner = if let level = ranking.level { loadedPart(of: level, in: whole) } else { Optional(whole) }
+        let owner = if let level = ranking.level { loadedLevel(of: level, in: whole) } else { Optional(whole) }
         return owner?.storedEntry(of: user, in: ranking.season)
     }
 
     private func owners(of score: UnverifiedScore, in whole: Leaderboard) -> [Leaderboard] {
-        [whole] + score.levels.compactMap { loadedPart(of: $0, in: whole) }
+        [whole] + score.levels.compactMap { loadedLevel(of: $0, in: whole) }
     }
 
-    func loadedPart(of level: FeedEvent.Dimension, in whole: Leaderboard) -> Leaderboard? {
-        guard let number = partNumber(of: level, in: whole), case .resident(let part)? = shard.leaderboards[number]
+    func loadedLevel(of level: FeedEvent.Dimension, in whole: Leaderboard) -> Leaderboard? {
+        guard let number = levelNumber(of: level, in: whole),
+            case .resident(let levelBoard)? = shard.leaderboards[number]
         else { return nil }
-        return part
+        return levelBoard
     }
 
-    private func partNumber(of level: FeedEvent.Dimension, in whole: Leaderboard) -> UInt32? {
-        shard.number(of: LeaderboardPart(whole: whole.key, dimension: level.name, value: level.value), in: whole)
+    private func levelNumber(of level: FeedEvent.Dimension, in whole: Leaderboard) -> UInt32? {
+        shard.number(of: LevelKey(whole: whole.key, dimension: level.name, value: level.value), in: whole)
     }
 }
 

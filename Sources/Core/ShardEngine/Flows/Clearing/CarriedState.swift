@@ -52,7 +52,7 @@ struct CarriedState {
 
     /// The ban had its event when the moderator made it.
     private func hiding(_ user: [UInt8], marks: UInt8, in number: UInt32) -> HidingOperation {
-        HidingOperation(leaderboard: number, user: user, marks: marks, includesParts: true, isAnnounced: false)
+        HidingOperation(leaderboard: number, user: user, marks: marks, includesLevels: true, isAnnounced: false)
     }
 
     /// Past seasons count as dropped, so they get no second result. One that can still run is marked as closed elsewhere.

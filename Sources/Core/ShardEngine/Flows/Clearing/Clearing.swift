@@ -109,14 +109,14 @@ package struct Clearing {
         if isChanged { try requireRoom(for: whole, inPlaceOf: wanted, at: record.time) }
         let carried = CarriedState(from: whole, to: next, at: record.time)
         var count = spare + carried.byteCount(in: &record) + next.absences.encoded.count
-        let movedCount = shard.numbers.trash.numbers(of: wanted).count + shard.partNumbers(of: whole).count
+        let movedCount = shard.numbers.trash.numbers(of: wanted).count + shard.levelNumbers(of: whole).count
         count += movedCount * record.measure(TrashOperation(leaderboard: 0, prefix: ""))
         try record.reserve(count + shard.deleting.byteCount(toDelete: whole, sparing: wanted, &record))
         try shard.deleting.admitReturn(of: next, wanted, replacing: whole, &record)
         let isKept = try isChanged ? shard.deleting.moveToTrash(whole.key, sparing: wanted, into: &record) : false
         shard.broadcast(.deletion(whole), into: &record)
         if !isKept {
-            for number in shard.partNumbers(of: whole) + [whole.number] { shard.discard(number, into: &record) }
+            for number in shard.levelNumbers(of: whole) + [whole.number] { shard.discard(number, into: &record) }
         }
         shard.deleting.bringBack(next, wanted, &record)
         carried.apply(to: next, in: shard, &record)

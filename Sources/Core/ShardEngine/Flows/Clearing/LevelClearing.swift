@@ -4,12 +4,12 @@ package import ShardModel
 
 /// Takes a level's scores out of all open rankings, a few players in each step (docs/internals/shards.md).
 ///
-/// A note marks the level until its part is empty. The caller takes the steps, and due work does if the caller is gone.
+/// A note marks the level until it is empty. The caller takes the steps, and due work does if the caller is gone.
 /// Players leave from the last place up, so nobody is promoted along the way.
 package struct LevelClearing {
     let shard: Shard
 
-    /// Begins a clear, and takes its first step. Precondition: all parts are in memory.
+    /// Begins a clear, and takes its first step. Precondition: all levels are in memory.
     package func begin(_ name: LevelName, in key: LeaderboardKey, requestKey: String?, into record: inout RecordBuilder)
         throws(Refusal) -> LevelChange
     {
@@ -34,7 +34,7 @@ package struct LevelClearing {
         return shard.levels.change(of: id, in: whole, isChange: true)
     }
 
-    /// Takes the next step, if the level is still being cleared. Precondition: all parts are in memory.
+    /// Takes the next step, if the level is still being cleared. Precondition: all levels are in memory.
     package func proceed(_ name: LevelName, in key: LeaderboardKey, into record: inout RecordBuilder) throws(Refusal)
         -> LevelChange
     {
@@ -48,46 +48,47 @@ package struct LevelClearing {
 
     private func step(_ id: LevelID, of whole: Leaderboard, workMax: Int, _ record: inout RecordBuilder) throws(Refusal)
     {
-        let level = LeaderboardPart(
+        let level = LevelKey(
             whole: whole.key, dimension: whole.form.definition.dimensions[id.dimension],
             value: String(decoding: id.value, as: UTF8.self))
         if let number = shard.number(of: level, in: whole) {
-            let part = try shard.loaded(number)
+            let levelBoard = try shard.loaded(number)
             try shard.takeDueSnapshots(of: whole, closingOthers: true, into: &record)
-            try catchUp(part, with: whole, &record)
-            try removePlayers(of: part, level, from: whole, workMax: workMax, &record)
-            if part.allTime.count > 0 { return }
+            try catchUp(levelBoard, with: whole, &record)
+            try removePlayers(of: levelBoard, level, from: whole, workMax: workMax, &record)
+            if levelBoard.allTime.count > 0 { return }
         }
         shard.setNote(id.clearingNote, nil, in: whole, &record)
         whole.recheck()
     }
 
-    /// Closes the seasons of a part that must not change any more.
-    private func catchUp(_ part: Leaderboard, with whole: Leaderboard, _ record: inout RecordBuilder) throws(Refusal) {
+    /// Closes the seasons of a level that must not change any more.
+    private func catchUp(_ level: Leaderboard, with whole: Leaderboard, _ record: inout RecordBuilder) throws(Refusal) {
         try record.requireRoomForClosing()
-        shard.closeLaggingSeasons(of: part, in: whole, into: &record)
-        try shard.takeDueSnapshots(of: part, into: &record)
+        shard.closeLaggingSeasons(of: level, in: whole, into: &record)
+        try shard.takeDueSnapshots(of: level, into: &record)
     }
 
     private func removePlayers(
-        of part: Leaderboard, _ level: LeaderboardPart, from whole: Leaderboard, workMax: Int,
+        of levelBoard: Leaderboard, _ level: LevelKey, from whole: Leaderboard, workMax: Int,
         _ record: inout RecordBuilder
     ) throws(Refusal) {
-        let prefix = LeaderboardPart(whole: whole.key, dimension: level.dimension, value: "").key.id.utf8
+        let prefix = LevelKey(whole: whole.key, dimension: level.dimension, value: "").key.id.utf8
         var (siblings, crossing) = ([Leaderboard](), [Leaderboard]())
         let hasOneDimension = whole.form.definition.runDimensions.count == 1
-        for other in try shard.partNumbers(of: whole).map(shard.loaded) where other !== part && other.kind == .part {
+        for other in try shard.levelNumbers(of: whole).map(shard.loaded)
+        where other !== levelBoard && other.kind == .level {
             let isSibling = hasOneDimension || other.key.id.utf8.starts(with: prefix)
             if isSibling { siblings.append(other) } else { crossing.append(other) }
         }
         let (leaders, remainder) = (shard.leadingMembers(of: whole), LevelRemainder(whole.definition))
         defer { shard.announceLeaders(replacing: leaders, in: whole, &record) }
         let (end, workEnd) = (record.batchEnd, record.work + workMax)
-        while record.isBefore(end), record.work < workEnd, part.allTime.count > 0,
-            let last = part.allTime.ranking.forest.entry(at: part.allTime.count - 1, in: 0)
+        while record.isBefore(end), record.work < workEnd, levelBoard.allTime.count > 0,
+            let last = levelBoard.allTime.ranking.forest.entry(at: levelBoard.allTime.count - 1, in: 0)
         {
-            let user = part.members.name(of: part.allTime.member(of: last.slot))
-            let lost = part.openEntries(of: user)
+            let user = levelBoard.members.name(of: levelBoard.allTime.member(of: last.slot))
+            let lost = levelBoard.openEntries(of: user)
             for other in crossing.having(user, &record) {
                 try catchUp(other, with: whole, &record)
                 let former = shard.leadingMembers(of: other)
@@ -100,9 +101,9 @@ package struct LevelClearing {
             }
             try rewrite(changes, of: user, in: whole, &record)
             _ = user.withUnsafeBytes { name in
-                shard.apply(shard.log(RemovalOperation(leaderboard: part.number, user: name), into: &record))
+                shard.apply(shard.log(RemovalOperation(leaderboard: levelBoard.number, user: name), into: &record))
             }
-            // Readers of a part wait for the whole's last record.
+            // Readers of a level wait for the whole's last record.
             shard.changed(whole)
             record.work += 1 + lost.count + 2 * changes.count
         }
@@ -111,7 +112,7 @@ package struct LevelClearing {
     private func rewrite(
         _ changes: [LevelRemainder.Change], of user: [UInt8], in leaderboard: Leaderboard, _ record: inout RecordBuilder
     ) throws(Refusal) {
-        // With room for the removal from the part, and for the end of the clear.
+        // With room for the removal from the level, and for the end of the clear.
         var count = 1024
         for (season, entry) in changes {
             count += record.measure(
@@ -130,12 +131,12 @@ extension LevelClearing: TimedWork {
     static func due(in whole: Leaderboard) -> Due? { Due(nowIf: whole.isClearingLevel, in: whole) }
 
     func missing(for whole: Leaderboard, at now: Timestamp, pinning pinned: inout [Members]) -> [MissingPiece] {
-        whole.isClearingLevel ? shard.missingParts(of: whole) : []
+        whole.isClearingLevel ? shard.missingLevels(of: whole) : []
     }
 
     func step(in whole: Leaderboard, into record: inout RecordBuilder) throws(Refusal) -> Int {
         guard whole.isClearingLevel, let note = whole.members.notes.firstKey(from: Note.clearingLevels),
-            shard.missingParts(of: whole).isEmpty
+            shard.missingLevels(of: whole).isEmpty
         else { return 0 }
         guard record.hasRoomForDueWork else { return 1 }
         record.isPutOff = false
@@ -149,7 +150,7 @@ extension LevelClearing: TimedWork {
 
 extension [Leaderboard] {
     fileprivate func having(_ user: [UInt8], _ record: inout RecordBuilder) -> [Leaderboard] {
-        let found = filter { part in user.withUnsafeBytes { part.hasMember($0) } }
+        let found = filter { level in user.withUnsafeBytes { level.hasMember($0) } }
         record.work += count / 32 + found.count
         return found
     }

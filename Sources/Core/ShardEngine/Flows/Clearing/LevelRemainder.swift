@@ -42,7 +42,7 @@ struct LevelRemainder {
         return changes
     }
 
-    /// For a part of another dimension, where only an equal score and time show that an entry came from the level.
+    /// For a level of another dimension, where only an equal score and time show that an entry came from the level.
     func withoutCopies(of lost: Entries, among current: Entries) -> [Change] {
         var (changes, kept) = ([Change](), [StoredEntry]())
         for (season, entry) in current {

@@ -18,7 +18,7 @@ struct SeasonClosing: TimedWork {
     }
 
     func missing(for leaderboard: Leaderboard, at now: Timestamp, pinning pinned: inout [Members]) -> [MissingPiece] {
-        // A part keeps the seasons that the results of its whole need.
+        // A level keeps the seasons that the results of its whole need.
         guard leaderboard.form.definition.expiry.seasonsKept != nil else { return [] }
         return shard.missingWhole(shard.whole(of: leaderboard.key)).map { [$0] } ?? []
     }
@@ -40,8 +40,8 @@ struct SeasonClosing: TimedWork {
 extension Shard {
     /// Seals the seasons at `instant` that are due, before a run is entered.
     ///
-    /// Otherwise the whole might still count the run, and a part not: if the whole was on disk when the season ended,
-    /// the part may have been sealed first.
+    /// Otherwise the whole might still count the run, and a level not: if the whole was on disk when the season ended,
+    /// the level may have been sealed first.
     func closeDueSeasons(of whole: Leaderboard, at instant: Timestamp, into record: inout RecordBuilder) throws(Refusal)
     {
         guard let next = whole.nextClosing, next <= whole.time(at: record.time) else { return }

@@ -92,12 +92,12 @@ extension Shard {
             throw .objection(.busy)
         }
         let isTrashed = try deleting.moveToTrash(key, into: &record)
-        if case .resident(let whole)? = leaderboards[number], whole.kind.mayOwnParts {
+        if case .resident(let whole)? = leaderboards[number], whole.kind.mayOwnLevels {
             broadcast(.deletion(whole), into: &record)
         }
         if isTrashed { return }
         if inMemory(key)?.kind.policy.events == .ifAdopted { adoptions.noteDeletion(of: key, &record) }
-        deleteParts(of: number, into: &record)
+        deleteLevels(of: number, into: &record)
         discard(number, into: &record)
     }
 

@@ -36,7 +36,7 @@ extension Deleting {
         guard let key = next(in: walk, of: project) else { return nil }
         let live: [LeaderboardKey] = undeleted(in: walk, of: project).contains(key) ? [key] : []
         for target in shard.numbers.trash.copies(of: key).map(\.trashKey) + live {
-            guard let whole = shard.numbers[target].map(shard.residentLeaderboard), whole.kind.mayOwnParts
+            guard let whole = shard.numbers[target].map(shard.residentLeaderboard), whole.kind.mayOwnLevels
             else { continue }
             _ = try shard.erase(user, fromWhole: whole, walk.kind, into: &record)
         }

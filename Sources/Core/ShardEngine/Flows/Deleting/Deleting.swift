@@ -25,7 +25,7 @@ package struct Deleting {
     /// The pieces to load for `undelete` and `purgeFromTrash`.
     package func missing(inTrash key: LeaderboardKey, deletedAt: Timestamp?, at now: Timestamp) -> [MissingPiece] {
         let wanted = shard.trash.copies(of: key, deletedAt: deletedAt, at: now)
-        return shard.missing(for: key, withParts: false) + shard.trash.missing(of: wanted)
+        return shard.missing(for: key, withLevels: false) + shard.trash.missing(of: wanted)
             + shard.tombstones.missingTombstones(after: wanted.last)
     }
 
@@ -45,7 +45,7 @@ package struct Deleting {
         let displaced = shard.trash.displaced(by: whole, inPlaceOf: sparing)
         let discarded = displaced.flatMap { shard.numbers.trash.numbers(of: $0) }
         let notes = shard.results.seasonMarks(paidBy: whole, forCopiesBut: displaced)
-        let moved = shard.partNumbers(of: whole) + [whole.number]
+        let moved = shard.levelNumbers(of: whole) + [whole.number]
         try record.reserve(byteCount(toDelete: whole, sparing: sparing, &record))
         for (copy, carried) in moderation(of: whole, sparing: sparing, at: record.time) {
             carried.apply(to: copy, in: shard, &record)
@@ -65,7 +65,7 @@ package struct Deleting {
             shard.numbers.trash.numbers(of: $0)
         }
         let notes = trashable(whole.key) == nil ? [] : shard.results.seasonMarks(paidBy: whole, forCopiesBut: [])
-        let movedCount = shard.partNumbers(of: whole).count + 1
+        let movedCount = shard.levelNumbers(of: whole).count + 1
         var count = byteCount(toMove: movedCount, discarding: discarded.count, notes, &record)
         for (_, carried) in moderation(of: whole, sparing: sparing, at: record.time) {
             count += carried.byteCount(in: &record)
@@ -117,7 +117,7 @@ package struct Deleting {
         _ record: inout RecordBuilder
     ) throws(Refusal) {
         let all = shard.numbers.trash.numbers(of: deleted).map(shard.residentLeaderboard)
-        let leaving = served.map { [$0] + shard.partNumbers(of: $0).map(shard.residentLeaderboard) } ?? []
+        let leaving = served.map { [$0] + shard.levelNumbers(of: $0).map(shard.residentLeaderboard) } ?? []
         let needed = Set(all.map(\.key.untrashed)).subtracting(leaving.map(\.key))
         if shard.values.value(deleted.key, at: record.time) != nil || needed.contains(where: { shard.contains($0) }) {
             throw .leaderboardExists

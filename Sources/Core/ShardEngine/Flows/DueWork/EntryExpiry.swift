@@ -10,10 +10,10 @@ extension Shard {
         guard leaderboard.form.expires else { return 0 }
         let now = leaderboard.time(at: record.time)
         var whole: Leaderboard?
-        if leaderboard.kind.isPart, let number = numbers[self.whole(of: leaderboard.key)] {
+        if leaderboard.kind.isLevel, let number = numbers[self.whole(of: leaderboard.key)] {
             guard case .resident(let loaded)? = leaderboards[number] else { return 0 }
             whole = loaded
-            // Parts don't know that a tournament closes early.
+            // Levels don't know that a tournament closes early.
             if record.hasRoomForDueWork { closeLaggingSeasons(of: leaderboard, in: loaded, into: &record) }
         }
         let leaders = leaders(of: leaderboard)
@@ -64,7 +64,7 @@ struct EntryExpiry: TimedWork {
 
     func step(in leaderboard: Leaderboard, into record: inout RecordBuilder) -> Int {
         let count = shard.removeExpired(from: leaderboard, into: &record)
-        if count > 0, leaderboard.kind.isPart { shard.inMemory(shard.whole(of: leaderboard.key))?.recheck() }
+        if count > 0, leaderboard.kind.isLevel { shard.inMemory(shard.whole(of: leaderboard.key))?.recheck() }
         return count
     }
 }

@@ -38,7 +38,7 @@ extension Shard {
         if isFinal { throw .invalid(field, "immutable_field", "The event is over, so its dates are final.") }
         if end <= now { throw .invalid(field, "range", "The new end must be in the future.") }
         // Undoing the replay of an older version would bring the old dates back.
-        if partNumber(leaderboard.key.draft) != nil {
+        if levelNumber(leaderboard.key.draft) != nil {
             throw .invalid(field, "immutable_field", "Drop the leaderboard's replay before you move an event.")
         }
     }

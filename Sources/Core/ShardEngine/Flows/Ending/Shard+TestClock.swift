@@ -18,7 +18,7 @@ extension Shard {
         if new < old, whole.allTime.count > 0 || !whole.seasons.isEmpty || whole.hasNotesBesideRules {
             throw .objection(.clockGoesBack)
         }
-        let all = [whole] + partNumbers(of: whole).map(residentLeaderboard)
+        let all = [whole] + levelNumbers(of: whole).map(residentLeaderboard)
         let definitions = all.map { leaderboard in
             var definition = leaderboard.definition
             definition.clockOffsetMilliseconds = new.milliseconds - record.time.milliseconds

@@ -27,7 +27,7 @@ extension Shard {
         return record.operationCount == count
     }
 
-    /// Parts and drafts come first, so that none outlives its leaderboard.
+    /// Levels and drafts come first, so that none outlives its leaderboard.
     private func nextPurged(of project: String) -> [UInt32] {
         var candidates = leaderboards.compactMap { $1.key.project == project && !$1.kind.policy.isListed ? $0 : nil }
             .sorted()

@@ -18,7 +18,7 @@ extension EventDecoder {
         }
     }
 
-    mutating func addLeads(of run: FeedEvent.Run, on board: FeedBoard) {
+    mutating func addLeads(of run: FeedEvent.Scored, on board: FeedBoard) {
         func lead(_ score: Score, in window: WindowOutcome?) -> FeedEvent.Lead {
             var lead = FeedEvent.Lead(user: run.user, score: score, window: window?.window, season: window?.season)
             lead.level = run.level

@@ -2,18 +2,19 @@ import Leaderboards
 import ShardModel
 
 extension EventDecoder {
-    /// Reads the rest of a submission to a part. The whole's operation has counted the score and made its play.
+    /// Reads the rest of a submission to a level. The whole's operation has counted the score and made its play.
     mutating func readOutcome(
-        of submission: SubmissionOperation, onLevel part: ScoredBoard, from reader: inout ByteReader
+        of submission: SubmissionOperation, onLevel levelBoard: ScoredBoard, from reader: inout ByteReader
     ) throws(ByteReader.Problem) {
-        let project = part.board.key.project
+        let project = levelBoard.board.key.project
         guard makesScoreEvents, scope.includesScores(of: project), choice(project) != .nothing else {
-            return try SubmissionOutcome.skip(in: &reader, columnCount: part.types.count)
+            return try SubmissionOutcome.skip(in: &reader, columnCount: levelBoard.types.count)
         }
-        let outcome = try SubmissionOutcome(from: &reader, types: part.types, windows: part.windows)
-        guard outcome.isAccepted || outcome.windows.contains(where: \.accepted), let (board, level) = part.board.asLevel
+        let outcome = try SubmissionOutcome(from: &reader, types: levelBoard.types, windows: levelBoard.windows)
+        guard outcome.isAccepted || outcome.windows.contains(where: \.accepted),
+            let (board, level) = levelBoard.board.asLevel
         else { return }
-        var run = FeedEvent.Run(
+        var run = FeedEvent.Scored(
             user: Array(submission.user), submitted: submission.score, reachedAt: submission.at, outcome: outcome,
             metadata: Array(submission.metadata))
         run.level = level
@@ -23,7 +24,7 @@ extension EventDecoder {
     }
 }
 
-extension FeedEvent.Run {
+extension FeedEvent.Scored {
     mutating func addTerms(of submission: SubmissionOperation) {
         deviceAt = submission.deviceTime
         if submission.terms.isEmpty { return }
@@ -33,11 +34,11 @@ extension FeedEvent.Run {
 }
 
 extension FeedBoard {
-    /// A level's part under the key of its whole, which its events name.
+    /// A level's rankings under the key of its whole, which its events name.
     var asLevel: (board: FeedBoard, level: FeedEvent.Dimension)? {
-        guard let part = key.announcedLevel else { return nil }
+        guard let announced = key.announcedLevel else { return nil }
         var board = self
-        board.key = part.whole
-        return (board, FeedEvent.Dimension(name: part.dimension, value: part.value))
+        board.key = announced.whole
+        return (board, FeedEvent.Dimension(name: announced.dimension, value: announced.value))
     }
 }

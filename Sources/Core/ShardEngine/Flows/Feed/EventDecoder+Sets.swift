@@ -18,7 +18,7 @@ extension EventDecoder {
         var outcome = SubmissionOutcome(status: .accepted)
         (outcome.score, outcome.rank, outcome.isHidden) = (new.score, new.rank, new.isHidden)
         (outcome.previousScore, outcome.previousRank) = (old?.score, old?.rank)
-        let run = FeedEvent.Run(user: user, submitted: new.score, reachedAt: at, outcome: outcome)
+        let run = FeedEvent.Scored(user: user, submitted: new.score, reachedAt: at, outcome: outcome)
         events.append(event(.scoreChanged, of: key, .score(run)))
         if !new.isHidden, !change.defersLeader { addLeads(of: run, on: set.board) }
     }

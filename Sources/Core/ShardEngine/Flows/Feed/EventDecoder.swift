@@ -462,7 +462,7 @@ extension EventDecoder {
         let isEvent = isChange || scored.choice == .all
         let runDimensions = scored.hasRunDimensions ? submission.runDimensions(of: scored.board.definition) : nil
         guard isEvent || outcome.isReserveScore || runDimensions?.isEmpty == false else { return }
-        var run = FeedEvent.Run(
+        var run = FeedEvent.Scored(
             user: user, submitted: submission.score, reachedAt: submission.at, outcome: outcome,
             metadata: Array(submission.metadata), dimensions: dimensions)
         run.addTerms(of: submission)

@@ -25,12 +25,12 @@ extension Shard {
             try leaderboard.account?.require(Holdings(storedBytes: StoredBytes.ofMember(nameByteCount: user.count)))
             setMarks(ban, of: user, on: leaderboard, into: &record)
         }
-        if marks & ~ban != 0, !leaderboard.kind.isPart {
+        if marks & ~ban != 0, !leaderboard.kind.isLevel {
             if !isHidden { reviews.liftReviews(of: user, isBanned: marks & ban != 0, in: leaderboard, &record) }
             reviews.updateHiding(of: user, isBanned: isHidden, in: leaderboard, &record)
         }
-        if leaderboard.form.hasParts { try reserveRoom(toHide: isHidden, user, in: leaderboard, &record) }
-        for number in [leaderboard.number] + partNumbers(of: leaderboard) {
+        if leaderboard.form.hasLevels { try reserveRoom(toHide: isHidden, user, in: leaderboard, &record) }
+        for number in [leaderboard.number] + levelNumbers(of: leaderboard) {
             setBan(isHidden, user, on: residentLeaderboard(number), into: &record)
         }
     }
@@ -49,14 +49,14 @@ extension Shard {
     )
         throws(Refusal)
     {
-        let parts = partNumbers(of: whole).map(residentLeaderboard).filter { part in
-            user.withUnsafeBytes { part.banDiffers(from: isHidden, of: $0) }
+        let levels = levelNumbers(of: whole).map(residentLeaderboard).filter { level in
+            user.withUnsafeBytes { level.banDiffers(from: isHidden, of: $0) }
         }
         let each = user.withUnsafeBytes { name in
             record.measure(MarkOperation(leaderboard: .max, user: name, mark: 0))
         }
-        try spread(over: parts, of: user, each: each, rest: each, &record) { part, record in
-            setBan(isHidden, user, on: part, into: &record)
+        try spread(over: levels, of: user, each: each, rest: each, &record) { level, record in
+            setBan(isHidden, user, on: level, into: &record)
         }
     }
 

@@ -2,18 +2,18 @@ package import Leaderboards
 package import ShardModel
 
 extension Shard {
-    /// Removes a member from every board, including sealed seasons and parts.
+    /// Removes a member from every board, including sealed seasons and levels.
     package func removeEntry(
         _ key: LeaderboardKey, user: [UInt8], into record: inout RecordBuilder
     ) throws(Refusal) {
         let leaderboard = try resident(key, at: record.time)
-        if leaderboard.form.hasParts { try reserveRoom(toWithdraw: user, from: leaderboard, &record) }
+        if leaderboard.form.hasLevels { try reserveRoom(toWithdraw: user, from: leaderboard, &record) }
         var wasThere = user.withUnsafeBytes { bytes in
             !leaderboard.isPlainSet
                 ? withdraw(bytes, from: leaderboard, into: &record)
                 : removeFromOpenBoards(bytes, of: leaderboard, into: &record)
         }
-        for number in partNumbers(of: leaderboard) {
+        for number in levelNumbers(of: leaderboard) {
             if (try? removeEntry(residentLeaderboard(number).key, user: user, into: &record)) != nil { wasThere = true }
         }
         if runs.deleteAll(of: user, in: leaderboard, &record) { wasThere = true }

@@ -21,7 +21,7 @@ package struct MigrationSet: Sendable {
     ///   - heirs: all shards that may get strings, hashes and sets
     ///   - projects: those whose values, bans, patterns and uploads go along; nil for all
     ///   - division: its last step, and where to read the kinds of keys
-    ///   - destination: of a leaderboard with all its parts; nil if it stays
+    ///   - destination: of a leaderboard with all its levels; nil if it stays
     package init(
         _ manifest: ShardManifest, settings: ShardSettings, heirs: [Int] = [], projects: Set<String>? = nil,
         division: (step: Division, loader: LeaderboardLoader)? = nil,
@@ -35,9 +35,9 @@ package struct MigrationSet: Sendable {
         }
         (recordNumber, time) = (manifest.number, manifest.time)
         self.division = division?.step
-        try shard.identifyParts { stored throws(LoadError) in try division?.loader.description(of: stored).definition }
+        try shard.identifyLevels { stored throws(LoadError) in try division?.loader.description(of: stored).definition }
         let goes: (String) -> Bool = { projects?.contains($0) ?? true }
-        // Parts are adjacent, so that `ArrivedBoards` has their definition once.
+        // Levels are adjacent, so that `ArrivedBoards` has their definition once.
         for stored in manifest.leaderboards.sorted(by: { $0.key < $1.key }) {
             if stored.key.isSpreadValueStore {
                 for heir in heirs where goes(stored.key.project) {

@@ -56,7 +56,7 @@ package struct RelaySorter: Sendable {
     private func addFingerprints(of parent: Shard, to relays: inout [Int: Relay]) throws(RelayError) {
         for (number, residency) in parent.leaderboards
         where residency.key.kind != .clientKey || changed.contains(number) {
-            // Unless the division goes by kind, a set that is named like a part changes sides with that leaderboard.
+            // Unless the division goes by kind, a set that is named like a level changes sides with that leaderboard.
             let heirs = heirs(of: residency.key, in: parent)
             guard heirs == destinations[number] ?? [] else { throw Self.crossing }
             guard changed.contains(number), case .resident(let leaderboard) = residency else { continue }

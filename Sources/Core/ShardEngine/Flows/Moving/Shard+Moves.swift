@@ -120,7 +120,7 @@ extension Shard {
         guard moves.division?.inForce.separationCount(of: own) ?? 0 == layout.separationCount(of: own) else {
             return false
         }
-        // Earlier releases accepted parts that pass for scratch keys. They lie with their owners.
+        // Earlier releases accepted levels that pass for scratch keys. They lie with their owners.
         return numbersOfWholes { layout.shard(of: $0) != own && !($0.kind == .scratch && owner(namedBy: $0) != $0) }
             .isEmpty
     }
@@ -129,7 +129,9 @@ extension Shard {
     /// wrong shard, and then only its name leads to a child.
     func anchor(of key: LeaderboardKey, in division: Division?) -> LeaderboardKey {
         let whole = whole(of: key)
-        guard whole != key, let division, division.isByKind, partNumber(key) == nil, contains(key) else { return whole }
+        guard whole != key, let division, division.isByKind, levelNumber(key) == nil, contains(key) else {
+            return whole
+        }
         return division.start.shard(of: key) == division.start.shard(of: whole) ? key : whole
     }
 

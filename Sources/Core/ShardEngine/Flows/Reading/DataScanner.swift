@@ -25,7 +25,7 @@ package struct DataScan: Sendable {
 
     /// Only on the first page of a whole key, as is `sources`.
     package var description: LeaderboardDescription?
-    /// Closed seasons and parts, which need scans of their own.
+    /// Closed seasons and levels, which need scans of their own.
     package var sources: [PlayerData.Source] = []
     package var expiresAt: Timestamp?
     package var players: [Player] = []
@@ -65,7 +65,7 @@ package struct DataScanner {
         }
         leaderboard.lastUse = max(leaderboard.lastUse, now)
         switch leaderboard.kind {
-        case .leaderboard, .sortedSet, .clientKey, .part, .legacyDraft, .deleted, .deletedPart:
+        case .leaderboard, .sortedSet, .clientKey, .level, .legacyDraft, .deleted, .deletedLevel:
             if cursor == DataScan.Cursor(), source.board.window == nil { describe(leaderboard, in: &page) }
             scanMembers(of: leaderboard, in: source.board, from: cursor, into: &page)
         case .playerDirectory:
@@ -91,14 +91,14 @@ package struct DataScanner {
         page.sources = leaderboard.seasons.filter { $0.isClosed }.map {
             PlayerData.Source(leaderboard.key, BoardSelector(window: $0.window, season: $0.season.id))
         }
-        page.sources += shard.partNumbers(of: leaderboard).map { PlayerData.Source(shard.leaderboards[$0]!.key) }
+        page.sources += shard.levelNumbers(of: leaderboard).map { PlayerData.Source(shard.leaderboards[$0]!.key) }
     }
 
     private func scanMembers(
         of leaderboard: Leaderboard, in board: BoardSelector, from cursor: DataScan.Cursor, into page: inout DataScan
     ) {
         let (members, components) = (leaderboard.members, shard.components)
-        let isWhole = board.window == nil && !leaderboard.kind.isPart && leaderboard.kind != .deletedPart
+        let isWhole = board.window == nil && !leaderboard.kind.isLevel && leaderboard.kind != .deletedLevel
         var (cursor, stepCount, byteCount) = (cursor, 0, 0)
         while cursor.note.isEmpty, cursor.slot < members.table.slotCapacity {
             guard stepCount < DataScan.stepCountMax, byteCount < DataScan.byteCountMax else {

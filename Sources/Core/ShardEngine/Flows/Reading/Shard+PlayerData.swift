@@ -20,7 +20,7 @@ extension Shard {
             leaderboard = try resident(source.key, at: now)
         }
         // A folded leaderboard has no notes about players.
-        if leaderboard.isResting, leaderboard.kind.isPart,
+        if leaderboard.isResting, leaderboard.kind.isLevel,
             user.withUnsafeBytes(leaderboard.findMember) == nil
         {
             return PlayerData()
@@ -31,12 +31,12 @@ extension Shard {
         }
         if source.board.window == nil {
             for component in components { component.export(user, from: leaderboard, to: &data) }
-            data.unread += partNumbers(of: leaderboard).map { PlayerData.Source(leaderboards[$0]!.key) }
+            data.unread += levelNumbers(of: leaderboard).map { PlayerData.Source(leaderboards[$0]!.key) }
         }
         return data
     }
 
-    /// Loads no season or part. A key that doesn't exist can still have the bans of an adopted set.
+    /// Loads no season or level. A key that doesn't exist can still have the bans of an adopted set.
     package func presence(of users: [[UInt8]], on key: LeaderboardKey, now: Timestamp) -> PlayerPresence {
         var found = PlayerPresence()
         if adoptions.moderation(of: key) != nil {
@@ -85,8 +85,8 @@ extension Leaderboard {
             BoardView.entry(slot, rank: board.rank(of: slot), true, in: board))
         (row.isClosed, row.isDraft) = (season?.isClosed ?? false, board.isDraft || isLegacyDraft)
         row.dimensions = dimensions { board.slices[$0].forest.tree(of: slot) ?? 0 }
-        if kind.isPart, !isLegacyDraft {
-            // The key of a `LeaderboardPart`.
+        if kind.isLevel, !isLegacyDraft {
+            // The key of a `LevelKey`.
             let names = key.id.utf8.split(separator: 1, maxSplits: 2).map { String(decoding: $0, as: UTF8.self) }
             (row.board.dimension, row.board.value) = (names.dropFirst().first, names.last)
         }

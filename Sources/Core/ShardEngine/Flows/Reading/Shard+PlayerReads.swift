@@ -16,7 +16,9 @@ extension Shard {
         let cover = whole.overlay?.cover()
         defer { cover?.lift() }
         var shown = whole.boards(hiding: player)
-        if let part = partNumber(of: selector, in: whole) { shown += residentLeaderboard(part).boards(hiding: player) }
+        if let level = levelNumber(of: selector, in: whole) {
+            shown += residentLeaderboard(level).boards(hiding: player)
+        }
         for (board, member) in shown { board.setHidden(false, member) }
         isReadByPlayer = true
         defer {

@@ -83,7 +83,7 @@ extension Shard {
         case .review: apply(try prepare(ReviewOperation(from: &reader), load))
         case .hiding:
             let operation = try prepare(HidingOperation(from: &reader), load)
-            for number in partNumbers(changedBy: operation) { try require(number, load) }
+            for number in levelNumbers(changedBy: operation) { try require(number, load) }
             apply(operation)
         case .leader: _ = try LeaderOperation(from: &reader)
         case .formerLeader: _ = try FormerLeaderOperation(from: &reader)

@@ -22,24 +22,24 @@ extension Reranking {
             }
     }
 
-    /// Precondition: the leaderboard's parts are in memory.
+    /// Precondition: the leaderboard's levels are in memory.
     package func changedLevels(of key: LeaderboardKey, from offset: Int, now: Timestamp) throws(Refusal)
         -> DraftLevelPage
     {
         let whole = try shard.resident(key, at: now)
         var (page, found, work) = (DraftLevelPage(), [DraftRanking](), 0)
-        for (index, part) in shard.drafts.levels(of: whole).enumerated().dropFirst(offset) where part.draft != nil {
+        for (index, level) in shard.drafts.levels(of: whole).enumerated().dropFirst(offset) where level.draft != nil {
             guard work < RecordBuilder.Work.stepMax else {
                 page.next = index
                 break
             }
-            work += 2 + part.seasons.count
-            for name in part.changedRankings where name.map(whole.draftKeeps) != true {
+            work += 2 + level.seasons.count
+            for name in level.changedRankings where name.map(whole.draftKeeps) != true {
                 let index = name.flatMap { whole.index(ofSeason: $0.id, window: $0.window) }
                 let slot = (index ?? whole.draftIndex(of: name)).map { whole.seasons[$0] }
                 var ranking = DraftRanking(
                     name, isClosed: slot?.isClosed == true, hasResult: slot.map(whole.isFinalResult) == true)
-                ranking.level = part.rankedLevel
+                ranking.level = level.rankedLevel
                 found.append(ranking)
             }
         }
@@ -50,10 +50,10 @@ extension Reranking {
     package func missingForComparison(of key: LeaderboardKey, _ ranking: DraftRanking?, now: Timestamp)
         -> [MissingPiece]
     {
-        let whole = shard.missing(for: key, withParts: shard.inMemory(key)?.form.hasParts != true)
+        let whole = shard.missing(for: key, withLevels: shard.inMemory(key)?.form.hasLevels != true)
         guard whole.isEmpty, let leaderboard = shard.numbers[key].map(shard.residentLeaderboard) else { return whole }
-        let part = ranking?.level.flatMap { shard.drafts.number(of: $0, in: leaderboard) }
-        if let stored = part.flatMap(shard.missing(numbered:)) { return [stored] }
+        let level = ranking?.level.flatMap { shard.drafts.number(of: $0, in: leaderboard) }
+        if let stored = level.flatMap(shard.missing(numbered:)) { return [stored] }
         guard let owner = owner(of: ranking, in: leaderboard) else { return [] }
         return sides(of: ranking, in: owner, now: now).flatMap { owner, name in
             owner.missingBoards(of: owner.seasons.filter { $0.name == name })
@@ -65,7 +65,7 @@ extension Reranking {
         of key: LeaderboardKey, _ ranking: DraftRanking?, from offset: Int, now: Timestamp
     ) throws(Refusal) -> DraftComparison? {
         let leaderboard = try shard.resident(key, at: max(now, shard.time))
-        guard leaderboard.draft == nil ? shard.partNumber(key.draft) != nil : leaderboard.isDraftReady else {
+        guard leaderboard.draft == nil ? shard.levelNumber(key.draft) != nil : leaderboard.isDraftReady else {
             return nil
         }
         guard let owner = owner(of: ranking, in: leaderboard) else { return nil }

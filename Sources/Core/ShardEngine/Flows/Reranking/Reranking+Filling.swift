@@ -120,10 +120,10 @@ extension Reranking {
         let recount = Recount(leaderboard, draft, legacy: nil, at: record.time)
         let fill = DraftFill(waiting: 0..<0)
         // Each level is asked for each player.
-        let parts = shard.drafts.levels(of: leaderboard)
-        let count = min(Self.batchCountMax, 1 + 32_768 / (parts.count + 1))
+        let levels = shard.drafts.levels(of: leaderboard)
+        let count = min(Self.batchCountMax, 1 + 32_768 / (levels.count + 1))
         fill.batch = leaderboard.users(in: Note.staleUsers, limit: count)
-        listLevels(ofBatch: fill, among: parts, of: leaderboard)
+        listLevels(ofBatch: fill, among: levels, of: leaderboard)
         if fill.batch.isEmpty { return draft.abandonFill() }
         for user in fill.batch { fill.tallies[user] = PlayerTally(of: user, recount) }
         let usesHistory =

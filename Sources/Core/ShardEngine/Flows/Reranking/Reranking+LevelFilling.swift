@@ -6,12 +6,12 @@ import ShardModel
 extension Reranking {
     func recounts(ofLevelsOf whole: Recount, at time: Timestamp) -> LevelRecounts {
         LevelRecounts(whole) { number in
-            guard let part = shard.drafts.level(numbered: number), let draft = whole.leaderboard.draft,
-                part.draft != nil
+            guard let level = shard.drafts.level(numbered: number), let draft = whole.leaderboard.draft,
+                level.draft != nil
             else {
                 return nil
             }
-            return Recount(part, draft, legacy: nil, at: time, levelOf: whole.leaderboard)
+            return Recount(level, draft, legacy: nil, at: time, levelOf: whole.leaderboard)
         }
     }
 
@@ -20,12 +20,12 @@ extension Reranking {
         let (levels, end) = (fill.levels, record.batchEnd)
         while let number = levels.unlisted.last {
             guard record.isBefore(end), !record.isFull else { return }
-            if let part = shard.drafts.level(numbered: number) {
+            if let level = shard.drafts.level(numbered: number) {
                 if levels.unvisited.contains(number) {
-                    try shard.drafts.layOutDraft(ofLevel: part, like: whole, into: &record)
+                    try shard.drafts.layOutDraft(ofLevel: level, like: whole, into: &record)
                 }
                 levels.markVisited(number)
-                guard listMembers(of: part, in: whole, levels, &record) else { continue }
+                guard listMembers(of: level, in: whole, levels, &record) else { continue }
             }
             levels.unlisted.removeLast()
             levels.nextMember = 0
@@ -36,16 +36,16 @@ extension Reranking {
 
     /// Returns whether all are listed.
     private func listMembers(
-        of part: Leaderboard, in whole: Leaderboard, _ levels: LevelFill, _ record: inout RecordBuilder
+        of level: Leaderboard, in whole: Leaderboard, _ levels: LevelFill, _ record: inout RecordBuilder
     ) -> Bool {
-        let members = part.members
+        let members = level.members
         let end = min(levels.nextMember + 1024, UInt32(members.table.slotCapacity))
         let slots = min(levels.nextMember, end)..<end
         for member in slots where members.table.contains(member) && members.withdrawn[member] == nil {
             if let own = whole.members.find(members.name(of: member)) {
-                levels.pending[own, default: []].append(part.number)
+                levels.pending[own, default: []].append(level.number)
             } else {
-                levels.strays.append((part.number, member))
+                levels.strays.append((level.number, member))
             }
         }
         record.work += slots.count / 4
@@ -56,7 +56,7 @@ extension Reranking {
     /// Gives an event of the history to the levels that it concerns.
     func tally(_ event: ReplayedEvent, inLevels recounts: LevelRecounts, _ fill: DraftFill) {
         let (whole, user) = (recounts.whole.leaderboard, event.user)
-        guard whole.form.hasParts, fill.tallies[user] != nil else { return }
+        guard whole.form.hasLevels, fill.tallies[user] != nil else { return }
         let numbers: [UInt32] =
             event.kind == .score
             ? event.levels(in: whole).compactMap { shard.drafts.number(of: $0, in: whole) }
@@ -117,11 +117,11 @@ extension Reranking {
     }
 
     /// Lists the levels of the stale players in a batch.
-    func listLevels(ofBatch fill: DraftFill, among parts: [Leaderboard], of whole: Leaderboard) {
-        for user in fill.batch where !parts.isEmpty {
+    func listLevels(ofBatch fill: DraftFill, among levels: [Leaderboard], of whole: Leaderboard) {
+        for user in fill.batch where !levels.isEmpty {
             guard let member = whole.members.find(user) else { continue }
             fill.levels.pending[member] = user.withUnsafeBytes { name in
-                parts.filter { $0.findMember(name) != nil }.map(\.number)
+                levels.filter { $0.findMember(name) != nil }.map(\.number)
             }
         }
     }

@@ -105,7 +105,7 @@ package struct Reranking {
         new.version = shard.drafts.mark(leaderboard, into: &record).version + 1
         let replays = leaderboard.replays.exchanged(draft, from: current, to: new, at: record.time)
         shard.drafts.exchange(leaderboard, for: new, replays, into: &record)
-        guard leaderboard.form.hasParts else { return }
+        guard leaderboard.form.hasLevels else { return }
         shard.setNote(Note.laggingLevels, [], in: leaderboard, &record)
         try shard.drafts.settleLevels(of: key, into: &record)
     }

@@ -108,7 +108,7 @@ package struct PartialRestore {
         let inherited = try shard.adoptions.admit(restored: parcel.boards.parcel.adoptions, under: keys, &record)
         for key in keys {
             let old = shard.numbers[key].map(shard.residentLeaderboard)
-            if batch.isDefined { try requireFreeParts(of: parcel, replacing: old) }
+            if batch.isDefined { try requireFreeLevels(of: parcel, replacing: old) }
             if let old, !old.isPlainSet {
                 try shard.delete(key, into: &record)
             } else if let old, !shard.adoptions.isAdopted(key), sets.contains(key) {
@@ -137,11 +137,11 @@ package struct PartialRestore {
         return .done(restored: operation.keys)
     }
 
-    /// A Redis client can create a plain set with the key of a part.
-    private func requireFreeParts(of parcel: RestoreParcel, replacing old: Leaderboard?) throws(Refusal) {
-        let freed = Set(old.map { shard.partNumbers(of: $0) } ?? [])
-        for part in parcel.boards.leaderboards.dropFirst() {
-            if let number = shard.numbers[part.key], !freed.contains(number) { throw .leaderboardExists }
+    /// A Redis client can create a plain set with the key of a level.
+    private func requireFreeLevels(of parcel: RestoreParcel, replacing old: Leaderboard?) throws(Refusal) {
+        let freed = Set(old.map { shard.levelNumbers(of: $0) } ?? [])
+        for level in parcel.boards.leaderboards.dropFirst() {
+            if let number = shard.numbers[level.key], !freed.contains(number) { throw .leaderboardExists }
         }
     }
 

@@ -48,7 +48,7 @@ extension Reconciliation {
         guard let offset = ownCopies.first?.commitments.clockOffsetMilliseconds,
             offset > whole.form.definition.clockOffsetMilliseconds
         else { return }
-        for leaderboard in wholeAndParts {
+        for leaderboard in wholeAndLevels {
             var definition = leaderboard.definition
             definition.clockOffsetMilliseconds = offset
             shard.redefine(leaderboard, definition, into: &record)

@@ -17,7 +17,7 @@ struct RestoreOperation: FieldCoded {
 /// The parcel of a `RestoreBatch`, in memory and in no shard yet:
 ///
 ///   varint  changes that create strings, hashes and sets, then each as a `ValueOperation` in value store 0
-///   then    a `Parcel`, with a leaderboard before its parts
+///   then    a `Parcel`, with a leaderboard before its levels
 package struct RestoreParcel: Sendable {
     let values: [ValueOperation]
     let boards: UnpackedParcel
@@ -46,7 +46,7 @@ package struct RestoreParcel: Sendable {
             guard values.isEmpty, let whole = boards.leaderboards.first, whole.key == batch.keys[0] else {
                 return false
             }
-            return Set(whole.allParts.map(\.key)).isSuperset(of: keys.dropFirst())
+            return Set(whole.allLevels.map(\.key)).isSuperset(of: keys.dropFirst())
         }
         let valueKeys = Set(values.map { LeaderboardKey(project: batch.keys[0].project, id: $0.id).visible })
         return valueKeys.isDisjoint(with: keys) && valueKeys.union(keys) == Set(batch.keys)

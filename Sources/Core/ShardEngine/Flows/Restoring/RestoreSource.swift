@@ -91,7 +91,7 @@ package struct RestoreSource {
 
     /// The atomic submissions that a leaderboard had decided, but that others may not have entered yet.
     package func decisions(of key: LeaderboardKey) throws(LoadError) -> [Transaction] {
-        try load(shard.missing(for: key, withParts: false))
+        try load(shard.missing(for: key, withLevels: false))
         guard let number = shard.numbers[key] else { return [] }
         return shard.residentLeaderboard(number).promises.filter(\.isDecided).map(\.transaction)
     }
@@ -195,7 +195,7 @@ package struct RestoreSource {
         var record = shard.makeRecord(at: shard.time)
         for key in batch.keys {
             guard let number = shard.numbers[own(key)] else { continue }
-            shard.deleteParts(of: number, into: &record)
+            shard.deleteLevels(of: number, into: &record)
             shard.applyDeletion(of: number)
         }
     }
@@ -227,7 +227,7 @@ package struct RestoreSource {
         for case .leaderboard(let stored) in pieces { shard.install(try loader.load(stored)) }
     }
 
-    /// Loads the leaderboards with their parts and sealed seasons.
+    /// Loads the leaderboards with their levels and sealed seasons.
     private func leaderboards(of batch: RestoreBatch) throws -> [Leaderboard] {
         var all: [Leaderboard] = []
         for key in batch.keys.map(own) {
@@ -235,8 +235,8 @@ package struct RestoreSource {
             guard let whole = shard.numbers[key].map(shard.residentLeaderboard), !whole.kind.holdsValues else {
                 continue
             }
-            let parts = shard.partNumbers(of: whole).map(shard.residentLeaderboard)
-            all += [whole] + parts.filter { $0.kind.policy.restored == .withOwner }
+            let levels = shard.levelNumbers(of: whole).map(shard.residentLeaderboard)
+            all += [whole] + levels.filter { $0.kind.policy.restored == .withOwner }
         }
         for leaderboard in all {
             for slot in leaderboard.seasons where slot.board == nil {

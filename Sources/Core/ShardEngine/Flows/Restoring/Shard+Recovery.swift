@@ -33,18 +33,18 @@ extension Shard {
         }
     }
 
-    /// Finds the Redis keys among the stored keys that are named like parts, which takes their definitions. Call this
+    /// Finds the Redis keys among the stored keys that are named like levels, which takes their definitions. Call this
     /// before serving a restored shard. An unreadable key is identified when it's loaded.
-    package func identifyParts<Failure>(definition: (StoredLeaderboard) throws(Failure) -> LeaderboardDefinition?)
+    package func identifyLevels<Failure>(definition: (StoredLeaderboard) throws(Failure) -> LeaderboardDefinition?)
         throws(Failure)
     {
-        for case .stored(let stored) in leaderboards.values where stored.kind.isPart && stored.kind.mayBeClientKey {
+        for case .stored(let stored) in leaderboards.values where stored.kind.isLevel && stored.kind.mayBeClientKey {
             if let definition = try definition(stored) { identify(stored, as: KeyKind(stored.key, definition)) }
         }
     }
 
     func identify(_ stored: StoredLeaderboard, as kind: KeyKind) {
-        guard stored.kind.isPart, !kind.isPart else { return }
+        guard stored.kind.isLevel, !kind.isLevel else { return }
         var stored = stored
         stored.kind = .clientKey
         leaderboards[stored.number] = .stored(stored)

@@ -68,31 +68,32 @@ extension Shard {
 
     /// Removes a member's entry, and deletes a plain set with its last one. False if there is no entry.
     package func remove(
-        _ member: UnsafeRawBufferPointer, from set: SortedSet, parts: SetParts? = nil, into record: inout RecordBuilder
+        _ member: UnsafeRawBufferPointer, from set: SortedSet, levels: SetLevels? = nil,
+        into record: inout RecordBuilder
     ) -> Bool {
         guard set.score(of: member) != nil else { return false }
         if !set.isPlain { takeDueSnapshotsThatFit(of: set.leaderboard, into: &record) }
         _ = removeFromOpenBoards(member, of: set.leaderboard, into: &record)
-        for part in (parts ?? self.parts(of: set, toRemove: 1)).candidates(for: member)
-        where part.findMember(member) != nil {
-            closeLaggingSeasons(of: part, in: set.leaderboard, into: &record)
-            takeDueSnapshotsThatFit(of: part, into: &record)
-            _ = removeFromOpenBoards(member, of: part, into: &record)
+        for level in (levels ?? self.levels(of: set, toRemove: 1)).candidates(for: member)
+        where level.findMember(member) != nil {
+            closeLaggingSeasons(of: level, in: set.leaderboard, into: &record)
+            takeDueSnapshotsThatFit(of: level, into: &record)
+            _ = removeFromOpenBoards(member, of: level, into: &record)
         }
         if set.isPlain, set.count == 0 { delete(set, into: &record) }
         return true
     }
 
-    /// The parts of a set's leaderboard, to be looked up once for all members that a command removes.
-    package func parts(of set: SortedSet, toRemove count: Int) -> SetParts {
-        SetParts(partNumbers(of: set.leaderboard).map(residentLeaderboard), of: set.leaderboard, lookupCount: count)
+    /// The levels of a set's leaderboard, to be looked up once for all members that a command removes.
+    package func levels(of set: SortedSet, toRemove count: Int) -> SetLevels {
+        SetLevels(levelNumbers(of: set.leaderboard).map(residentLeaderboard), of: set.leaderboard, lookupCount: count)
     }
 
     private func makeSortedSet(
         _ key: LeaderboardKey, seed: UInt64, into record: inout RecordBuilder
     ) throws(Refusal) -> SortedSet {
         values.deleteIfExpired(key, into: &record)
-        // The key belongs to a part, which `sortedSet` hides.
+        // The key belongs to a level, which `sortedSet` hides.
         if numbers[key] != nil { throw .leaderboardExists }
         try requireRoomForLeaderboard(in: key.project)
         adoptions.watchLeader(of: key, at: record.time)

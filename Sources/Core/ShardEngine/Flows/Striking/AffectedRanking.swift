@@ -6,10 +6,10 @@ struct AffectedRanking {
     /// A strike is one step of its shard, and must fit into one record.
     static let countMax = 2000
 
-    /// The whole leaderboard, or the part of a run dimension's value.
+    /// The whole leaderboard, or the level of a run dimension's value.
     let leaderboard: Leaderboard
     let whole: Leaderboard
-    let part: FeedEvent.Dimension?
+    let level: FeedEvent.Dimension?
     /// Nil for all-time.
     let slot: Leaderboard.SeasonSlot?
     var isSnapshot = false
@@ -21,7 +21,7 @@ struct AffectedRanking {
     /// The ranking's season, unless it is all-time or a snapshot of that.
     var ownSeason: SeasonName? { isSnapshot ? nil : slot?.name }
 
-    func matches(_ change: StrikeResult.Change) -> Bool { change.season == slot?.name && change.part == part }
+    func matches(_ change: StrikeResult.Change) -> Bool { change.season == slot?.name && change.level == level }
 
     /// Whether the player's entries were removed after the score, this one included.
     func hasLost(_ score: RecordedScore) -> Bool {
@@ -90,11 +90,11 @@ extension Scoring {
 }
 
 extension Striking {
-    /// Each leaderboard's all-time ranking comes before its seasons. Precondition: the score's parts are in memory.
+    /// Each leaderboard's all-time ranking comes before its seasons. Precondition: the score's levels are in memory.
     func rankings(affectedBy score: RecordedScore, of whole: Leaderboard) -> [AffectedRanking] {
         var owners: [(Leaderboard, FeedEvent.Dimension?)] = [(whole, nil)]
-        for (number, part) in shard.strikes.parts(of: score, in: whole) {
-            owners.append((shard.residentLeaderboard(number), part))
+        for (number, level) in shard.strikes.levels(of: score, in: whole) {
+            owners.append((shard.residentLeaderboard(number), level))
         }
         let (rebuiltAt, hasTestClock) = (whole.replays.rebuiltAt, whole.form.definition.clockOffsetMilliseconds != 0)
         func isSnapshot(_ slot: Leaderboard.SeasonSlot) -> Bool {
@@ -108,16 +108,16 @@ extension Striking {
             slot.isClosed && !isSnapshot(slot) && rebuiltAt[slot.window] == nil
                 && !whole.form.windowNames.contains(slot.window) && !score.isPlaced(in: slot.window)
         }
-        return owners.flatMap { leaderboard, part in
+        return owners.flatMap { leaderboard, level in
             let seasons = leaderboard.seasons.filter { !$0.isDraft }
                 .map { slot in
                     AffectedRanking(
-                        leaderboard: leaderboard, whole: whole, part: part, slot: slot,
+                        leaderboard: leaderboard, whole: whole, level: level, slot: slot,
                         isSnapshot: isSnapshot(slot) || mayBeSnapshot(slot), isPresumed: mayBeSnapshot(slot),
                         takenAt: hasTestClock ? whole[slot.note.realTime]?.at : nil)
                 }
                 .filter { $0.mayCount(score, windows: whole.form.windowNames, rebuiltAt: rebuiltAt) }
-            return ([AffectedRanking(leaderboard: leaderboard, whole: whole, part: part, slot: nil)] + seasons)
+            return ([AffectedRanking(leaderboard: leaderboard, whole: whole, level: level, slot: nil)] + seasons)
                 .filter { !$0.hasLost(score) && !$0.wasCleared(of: score) }
         }
     }

@@ -139,7 +139,7 @@ struct StrikeEvidence {
         if current == nil, let time = result?.subject.struckAt, wasLeftOut(of: ranking, at: time) {
             return Fallback.Outcome()
         }
-        if ranking.part != nil, target.runDimensions == nil, former == nil {
+        if ranking.level != nil, target.runDimensions == nil, former == nil {
             // Only an entry's time can show that the score had this value.
             if result != nil { return Fallback.Outcome(entry: current) }
             if current?.at != target.at { return Fallback.Outcome(entry: current, warning: .missingScores) }
@@ -200,10 +200,10 @@ struct StrikeEvidence {
         -> Fallback.Outcome?
     {
         let season = ranking.ownSeason
-        let isEachPartKnown = ranking.part == nil || indices.allSatisfy { scores[$0].runDimensions != nil }
+        let isEachPartKnown = ranking.level == nil || indices.allSatisfy { scores[$0].runDimensions != nil }
         if isUnbroken(indices, in: season), isEachPartKnown { return try fallback.recompute(own(indices, ranking)) }
         if isEachPartKnown, reachesStart(ofLevel: ranking) { return try fallback.recompute(own(indices, ranking)) }
-        guard ranking.part == nil, let last = indices.last else { return nil }
+        guard ranking.level == nil, let last = indices.last else { return nil }
         let start = gaps.last { $0 <= last } ?? firstComparable
         var rest = own(indices.filter { $0 >= start }, ranking)[...]
         guard let first = rest.first, !hasClear(since: first.receivedAt, in: ranking) else { return nil }
@@ -225,7 +225,7 @@ struct StrikeEvidence {
 
     /// Whether the scores have no gap since a level was created or cleared, whatever is missing before that.
     private func reachesStart(ofLevel ranking: AffectedRanking) -> Bool {
-        guard let level = ranking.part, reachesTarget else { return false }
+        guard let level = ranking.level, reachesTarget else { return false }
         let first = scores[gaps.last ?? 0]
         return first.receivedAt < ranking.leaderboard.createdAt
             || ranking.whole.clearTime(ofRunOn: [level], receivedAt: first.receivedAt).map(ranking.wasOpen(at:)) == true
@@ -240,11 +240,11 @@ struct StrikeEvidence {
         return begins && !gaps.contains { first < $0 && $0 <= last }
     }
 
-    /// Those of the scores that belong to the ranking's part.
+    /// Those of the scores that belong to the ranking's level.
     private func own(_ indices: [Int], _ ranking: AffectedRanking) -> [RecordedScore] {
         let scoring = ranking.leaderboard.scoring(of: ranking.slot)
         return indices.compactMap { scoring.counted(scores[$0]) }.filter { score in
-            let isOwn = ranking.part.map { score.id == target.id || score.runDimensions?.contains($0) == true } ?? true
+            let isOwn = ranking.level.map { score.id == target.id || score.runDimensions?.contains($0) == true } ?? true
             return isOwn && !ranking.wasCleared(of: score)
         }
     }

@@ -1,7 +1,7 @@
 package import Leaderboards
 package import ShardModel
 
-// A leaderboard and each of its parts store their own attachments. So an entry that a strike has rewritten needs a copy
+// A leaderboard and each of its levels store their own attachments. So an entry that a strike has rewritten needs a copy
 // if only another of them has its attachment, and the node must first read that from disk.
 extension Striking {
     package func missing(toInheritAfter strike: StrikeResult, on key: LeaderboardKey) -> [MissingPiece] {
@@ -20,7 +20,7 @@ extension Striking {
         _ read: EntryAttachment, after strike: StrikeResult, on key: LeaderboardKey, into record: inout RecordBuilder
     ) throws(Refusal) -> EntryAttachment {
         let (whole, user) = (try shard.defined(key, at: record.time), strike.subject.user)
-        let holders = ([whole] + shard.partNumbers(of: whole).map(shard.residentLeaderboard))
+        let holders = ([whole] + shard.levelNumbers(of: whole).map(shard.residentLeaderboard))
             .filter { $0.awake?.members.attachedPieces != nil && $0.members.find(user) != nil }
         var heirs: [(number: UInt32, ranking: SeasonName, link: AttachmentLink, holder: Leaderboard)] = []
         for (leaderboard, season) in rewritten(by: strike, in: whole) {
@@ -61,9 +61,9 @@ extension Striking {
     private func rewritten(by strike: StrikeResult, in whole: Leaderboard) -> [(Leaderboard, SeasonName?)] {
         strike.changes.compactMap { change in
             if whole.showsAllTime(change.season?.window ?? "") { return nil }
-            guard let value = change.part else { return (whole, change.season) }
-            let part = LeaderboardPart(whole: whole.key, dimension: value.name, value: value.value)
-            return shard.number(of: part, in: whole).map { (shard.residentLeaderboard($0), change.season) }
+            guard let value = change.level else { return (whole, change.season) }
+            let level = LevelKey(whole: whole.key, dimension: value.name, value: value.value)
+            return shard.number(of: level, in: whole).map { (shard.residentLeaderboard($0), change.season) }
         }
     }
 }

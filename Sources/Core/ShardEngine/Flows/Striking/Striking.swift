@@ -10,11 +10,11 @@ package struct Striking {
 
     /// The pieces to load for a strike.
     package func missing(for command: StrikeCommand, on key: LeaderboardKey) -> [MissingPiece] {
-        guard let whole = shard.inMemory(key) else { return shard.missing(for: key, withParts: false) }
+        guard let whole = shard.inMemory(key) else { return shard.missing(for: key, withLevels: false) }
         let target = whole.struckScore(command.target.id)?.score ?? command.target
-        let stored = shard.strikes.parts(of: target, in: whole).compactMap { shard.missing(numbered: $0.number) }
+        let stored = shard.strikes.levels(of: target, in: whole).compactMap { shard.missing(numbered: $0.number) }
         guard stored.isEmpty else { return stored }
-        if case let parts = shard.reviews.missingForRules(of: whole), !parts.isEmpty { return parts }
+        if case let levels = shard.reviews.missingForRules(of: whole), !levels.isEmpty { return levels }
         let rankings = rankings(affectedBy: target, of: whole)
         return rankings.compactMap { ranking in
             guard let slot = ranking.slot, slot.board == nil else { return nil }
@@ -47,7 +47,7 @@ package struct Striking {
             return result
         }
         if command.isStriking { try requireRoom(forStrikeOf: user, in: whole) }
-        let owners = [whole] + shard.strikes.parts(of: target, in: whole).map { shard.residentLeaderboard($0.number) }
+        let owners = [whole] + shard.strikes.levels(of: target, in: whole).map { shard.residentLeaderboard($0.number) }
         whole.lastUse = record.time
         for owner in owners {
             if !command.isStriking, !command.isDryRun { try openRebuiltSeasons(for: target, in: owner, into: &record) }
@@ -138,7 +138,7 @@ package struct Striking {
                 throw .score(error)
             }
             var change = StrikeResult.Change(
-                season: ranking.slot?.name, part: ranking.part, before: before, after: after)
+                season: ranking.slot?.name, level: ranking.level, before: before, after: after)
             change.earlierTieCount =
                 ranking.leaderboard.board(named: change.season)?.earlierTieCount(of: evidence.user) ?? 0
             changes.append(change)
@@ -146,7 +146,8 @@ package struct Striking {
         // An entry in an open season proves a remaining score, and needs an all-time entry.
         for (index, ranking) in rankings.enumerated() where ranking.slot == nil && changes[index].after == nil {
             let leaderboard = ranking.leaderboard
-            let own = Dictionary(changes.filter { $0.part == ranking.part }.map { ($0.season, $0) }) { first, _ in first
+            let own = Dictionary(changes.filter { $0.level == ranking.level }.map { ($0.season, $0) }) { first, _ in
+                first
             }
             for slot in leaderboard.seasons where !slot.isClosed && !slot.isDraft {
                 var entry = leaderboard.storedEntry(of: evidence.user, in: slot.name)

@@ -114,15 +114,15 @@ package struct JointSubmitter {
             try shard.requireRoom(toOpen: season, of: window, besides: count, in: whole, now: now)
         }
         demand.growth += shard.quotas.growth(by: operation, in: whole)
-        func isNew(_ part: LeaderboardPart) -> Bool { shard.number(of: part, in: whole) == nil }
-        for part in whole.parts(of: operation.attributes) {
-            if demand.parts.contains(where: { $0.dimension == part.dimension && $0.value == part.value }) {
-                if isNew(part) { demand.growth.storedBytes -= StoredBytes.ofLeaderboard(part.key) }
+        func isNew(_ level: LevelKey) -> Bool { shard.number(of: level, in: whole) == nil }
+        for level in whole.levels(of: operation.attributes) {
+            if demand.levels.contains(where: { $0.dimension == level.dimension && $0.value == level.value }) {
+                if isNew(level) { demand.growth.storedBytes -= StoredBytes.ofLeaderboard(level.key) }
                 continue
             }
-            // An earlier score's empty part may have been freed to make room for this one.
-            if isNew(part) { try shard.requireRoom(toCreate: part, of: whole, besides: demand.parts.filter(isNew)) }
-            demand.parts.append(part)
+            // An earlier score's empty level may have been freed to make room for this one.
+            if isNew(level) { try shard.requireRoom(toCreate: level, of: whole, besides: demand.levels.filter(isNew)) }
+            demand.levels.append(level)
         }
         try whole.account?.require(demand.growth)
         if shard.reviews.wouldHide(operation, in: whole, at: time) {

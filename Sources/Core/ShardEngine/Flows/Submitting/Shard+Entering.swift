@@ -14,12 +14,12 @@ extension Shard {
                 try enter(operation, into: leaderboard, outcome: &outcome, &record)
             }
         }
-        let hasParts = leaderboard.form.hasParts
+        let hasLevels = leaderboard.form.hasLevels
         if !leaderboard.isOrderedByTime, !leaderboard.isPlainSet {
             orderByTime(leaderboard, into: &record)
         }
-        if hasParts, leaderboard.draft != nil { drafts.settleLevels(of: operation, in: leaderboard, into: &record) }
-        if hasParts { try closeDueSeasons(of: leaderboard, at: operation.at, into: &record) }
+        if hasLevels, leaderboard.draft != nil { drafts.settleLevels(of: operation, in: leaderboard, into: &record) }
+        if hasLevels { try closeDueSeasons(of: leaderboard, at: operation.at, into: &record) }
         if leaderboard.form.hasSnapshots { try takeDueSnapshots(of: leaderboard, into: &record) }
         operation.goesByTime = leaderboard.isOrderedByTime
         if !leaderboard.form.definition.windows.isEmpty, leaderboard.openSeasons(at: operation.at) == nil {
@@ -28,11 +28,11 @@ extension Shard {
         let work: Int? = operation.attributes.isEmpty ? nil : leaderboard.members.seasonWork
         defer { if let work { record.work += leaderboard.members.seasonWork &- work } }
         if !operation.attributes.isEmpty { try groups.changeGroups(before: operation, in: leaderboard, into: &record) }
-        // The receipt follows the parts, so that a retry gets their outcomes too.
-        let defersReceipt = hasParts && !operation.requestKey.isEmpty
+        // The receipt follows the levels, so that a retry gets their outcomes too.
+        let defersReceipt = hasLevels && !operation.requestKey.isEmpty
         let requestKey = operation.requestKey
         if defersReceipt { operation.requestKey = UnsafeRawBufferPointer(start: nil, count: 0) }
-        if mayHaveNotes, !leaderboard.kind.isPart, let checker = leaderboard.members.ruleChecker {
+        if mayHaveNotes, !leaderboard.kind.isLevel, let checker = leaderboard.members.ruleChecker {
             try reviews.screen(operation, checkedBy: checker, into: leaderboard, known: known, &record) {
                 member, record throws(Refusal) in
                 try enter(operation, into: leaderboard, known: member, outcome: &outcome, &record)
@@ -41,12 +41,12 @@ extension Shard {
             try enter(operation, into: leaderboard, known: known, outcome: &outcome, &record)
         }
         if outcome.changesLead { announceLeaders(after: outcome, of: operation.user, in: leaderboard, &record) }
-        if hasParts {
+        if hasLevels {
             operation.requestKey = requestKey
             defer {
                 if defersReceipt { idempotencyKeys.logReceipt(outcome, of: operation, in: leaderboard, into: &record) }
             }
-            try submitToParts(operation, of: leaderboard, addingTo: &outcome, into: &record)
+            try submitToLevels(operation, of: leaderboard, addingTo: &outcome, into: &record)
         }
         if leaderboard.draft != nil { drafts.enterIntoDraft(operation, outcome, of: leaderboard, into: &record) }
         if mayHaveNotes { inboxes.noteLeaders(after: outcome, of: operation.user, in: leaderboard, &record) }
@@ -81,7 +81,7 @@ extension Shard {
         if !outcome.levels.isEmpty { outcome.levels.removeAll() }
         advanceTime(to: recordTime)
         leaderboard.noteScore(of: operation.user, at: time)
-        if leaderboard.kind.isPart {
+        if leaderboard.kind.isLevel {
             // The run was already counted for the whole.
         } else if outcome.isAccepted {
             leaderboard.account?.counters.scoresAccepted &+= 1

@@ -5,17 +5,17 @@ import ShardModel
 // A score enters its levels after their leaderboard.
 
 extension Shard {
-    /// Enters a run into its parts, after the whole leaderboard has accepted it.
+    /// Enters a run into its levels, after the whole leaderboard has accepted it.
     ///
-    /// Precondition: `requireParts` didn't throw.
-    func submitToParts(
+    /// Precondition: `requireLevels` didn't throw.
+    func submitToLevels(
         _ operation: SubmissionOperation, of whole: Leaderboard, addingTo overall: inout SubmissionOutcome,
         into record: inout RecordBuilder
     ) throws(Refusal) {
         var outcome = SubmissionOutcome(status: .unchanged)
-        for part in whole.parts(of: operation.attributes) {
-            let leaderboard = try resident(part, of: whole, into: &record)
-            record.work += RecordBuilder.Work.score(inPartWithWindows: whole.definition.windows.count)
+        for level in whole.levels(of: operation.attributes) {
+            let leaderboard = try resident(level, of: whole, into: &record)
+            record.work += RecordBuilder.Work.score(inLevelWithWindows: whole.definition.windows.count)
             try takeDueSnapshots(of: leaderboard, into: &record)
             matchSeasons(of: leaderboard, to: whole, at: operation.at, into: &record)
             var copy = operation
@@ -30,58 +30,58 @@ extension Shard {
             }
             try enter(copy, into: leaderboard, outcome: &outcome, &record)
             if outcome.changesLead { announceLeaders(after: outcome, of: copy.user, in: leaderboard, &record) }
-            // A part lacks the closed seasons in which it had no run.
+            // A level lacks the closed seasons in which it had no run.
             if outcome.windows.count < overall.windows.count {
                 let own = outcome.windows
                 outcome.windows = overall.windows.compactMap { season in
                     own.first { $0.window == season.window } ?? (season.isLate ? season : nil)
                 }
             }
-            overall.levels.append(LevelOutcome(dimension: part.dimension, value: part.value, outcome: outcome))
+            overall.levels.append(LevelOutcome(dimension: level.dimension, value: level.value, outcome: outcome))
         }
     }
 
-    /// Refuses a run that would make too many parts, or that a part can't take.
-    func requireParts(for operation: SubmissionOperation, of whole: Leaderboard) throws(Refusal) {
-        for part in whole.parts(of: operation.attributes) {
-            if let number = number(of: part, in: whole) {
+    /// Refuses a run that would make too many levels, or that a level can't take.
+    func requireLevels(for operation: SubmissionOperation, of whole: Leaderboard) throws(Refusal) {
+        for level in whole.levels(of: operation.attributes) {
+            if let number = number(of: level, in: whole) {
                 do { try residentLeaderboard(number).check(operation) } catch { throw .score(error) }
                 continue
             }
-            // Its part would pass for a scratch key, and be placed apart from the whole.
-            if part.value.utf8.reversed().starts(with: LeaderboardKey.valueStoreID.utf8.reversed()) {
+            // Its level would pass for a scratch key, and be placed apart from the whole.
+            if level.value.utf8.reversed().starts(with: LeaderboardKey.valueStoreID.utf8.reversed()) {
                 throw .invalid(
-                    "dimensions.\(part.dimension)", "invalid_value", "The value ends with reserved characters.")
+                    "dimensions.\(level.dimension)", "invalid_value", "The value ends with reserved characters.")
             }
-            // A Redis client has created a plain set with the part's key.
-            if numbers[part.key] != nil { throw .leaderboardExists }
-            try requireRoom(toCreate: part, of: whole)
+            // A Redis client has created a plain set with the level's key.
+            if numbers[level.key] != nil { throw .leaderboardExists }
+            try requireRoom(toCreate: level, of: whole)
         }
     }
 
-    /// - Parameter others: the other parts that the command creates
-    func requireRoom(toCreate part: LeaderboardPart, of whole: Leaderboard, besides others: [LeaderboardPart] = [])
+    /// - Parameter others: the other levels that the command creates
+    func requireRoom(toCreate level: LevelKey, of whole: Leaderboard, besides others: [LevelKey] = [])
         throws(Refusal)
     {
-        let count = whole.levelCount(besides: part)
-        if count + others.count(where: { $0.dimension == part.dimension }) >= settings.partCountMax {
-            if dimensionValues.mayFreeParts(of: whole) { throw .objection(.busy) }
-            throw .limitReached(what: "values of dimension \(part.dimension)", limit: settings.partCountMax)
+        let count = whole.levelCount(besides: level)
+        if count + others.count(where: { $0.dimension == level.dimension }) >= settings.levelCountMax {
+            if dimensionValues.mayFreeLevels(of: whole) { throw .objection(.busy) }
+            throw .limitReached(what: "values of dimension \(level.dimension)", limit: settings.levelCountMax)
         }
         try requireRoomForLeaderboard(in: whole.key.project, besides: others.count)
     }
 
-    /// The leaderboard of a part. Creates it if necessary, and updates its windows to those of the whole.
+    /// The leaderboard of a level. Creates it if necessary, and updates its windows to those of the whole.
     private func resident(
-        _ part: LeaderboardPart, of whole: Leaderboard, into record: inout RecordBuilder
+        _ level: LevelKey, of whole: Leaderboard, into record: inout RecordBuilder
     ) throws(Refusal) -> Leaderboard {
-        guard let number = numbers[part.key] else {
-            record.work += RecordBuilder.Work.newPart
-            return define(part.key, whole.definition.definitionOfPart(version: 1), seed: whole.seed, into: &record)
+        guard let number = numbers[level.key] else {
+            record.work += RecordBuilder.Work.newLevel
+            return define(level.key, whole.definition.definitionOfLevel(version: 1), seed: whole.seed, into: &record)
         }
         let leaderboard = residentLeaderboard(number)
         let current = leaderboard.definition
-        let wanted = whole.definition.definitionOfPart(version: current.version)
+        let wanted = whole.definition.definitionOfLevel(version: current.version)
         if current == wanted { return leaderboard }
         // An operation can't change a window. If one was replaced by another with the same name, the old one is removed
         // first.
@@ -94,27 +94,27 @@ extension Shard {
         return leaderboard
     }
 
-    /// Opens or closes the part's seasons at `instant`, so that they match those of the whole.
+    /// Opens or closes the level's seasons at `instant`, so that they match those of the whole.
     private func matchSeasons(
-        of part: Leaderboard, to whole: Leaderboard, at instant: Timestamp, into record: inout RecordBuilder
+        of level: Leaderboard, to whole: Leaderboard, at instant: Timestamp, into record: inout RecordBuilder
     ) {
-        if !part.isOrderedByTime { orderByTime(part, into: &record) }
+        if !level.isOrderedByTime { orderByTime(level, into: &record) }
         for window in whole.definition.windows {
             // A run counts for the next snapshot, whatever its date.
             let instant = window.snapshotsKept == nil ? instant : whole.time(at: record.time)
             guard let index = whole.index(ofSeasonAt: instant, window: window.name) else { continue }
             let slot = whole.seasons[index]
-            let own = part.index(ofSeasonAt: instant, window: window.name).map { part.seasons[$0] }
+            let own = level.index(ofSeasonAt: instant, window: window.name).map { level.seasons[$0] }
             if slot.isClosed {
-                // The part was on disk when the whole was sealed.
-                if let own, !own.isClosed { close(own, of: part, into: &record) }
+                // The level was on disk when the whole was sealed.
+                if let own, !own.isClosed { close(own, of: level, into: &record) }
             } else if own == nil {
                 let operation = OpenSeasonOperation(
-                    leaderboard: part.number, window: window.name, season: slot.season.id, start: slot.season.start,
+                    leaderboard: level.number, window: window.name, season: slot.season.id, start: slot.season.start,
                     end: slot.season.end ?? .never, closesAt: slot.closesAt)
                 record.work += RecordBuilder.Work.newSeason
                 apply(log(operation, into: &record))
-                dimensionValues.startCounting(in: part, into: &record)
+                dimensionValues.startCounting(in: level, into: &record)
             }
         }
     }

@@ -31,7 +31,9 @@ extension Shard {
                 guard let leaderboard = try? target(bytes[submission.leaderboard], project: project, at: time),
                     leaderboard.hasNotes
                 else { continue }
-                if hasStored, case let parts = reviews.missingForRules(of: leaderboard), !parts.isEmpty { return parts }
+                if hasStored, case let levels = reviews.missingForRules(of: leaderboard), !levels.isEmpty {
+                    return levels
+                }
                 let user = bytes[submission.user]
                 if leaderboard.isHeld(user) { return [.hold(leaderboard: leaderboard.number, user: Array(user))] }
                 if let season = leaderboard.missingLastSeason(of: user) { return [season] }
@@ -50,11 +52,11 @@ extension Shard {
             let slice = batch.submissions[index].leaderboard
             let attributes = batch.submissions[index].attributes
             let known = batch.bytes.withUnsafeBytes { recent.find($0[slice], project: project) }
-            if let known, !known.form.hasParts { continue }
+            if let known, !known.form.hasLevels { continue }
             if !attributes.isEmpty {
                 let key = LeaderboardKey(project: project, id: batch.string(slice))
-                let parts = missingParts(of: key, for: Array(batch.text(attributes)), &crowded)
-                for piece in parts where seen.insert(piece).inserted { missing.append(piece) }
+                let levels = missingLevels(of: key, for: Array(batch.text(attributes)), &crowded)
+                for piece in levels where seen.insert(piece).inserted { missing.append(piece) }
             }
             if slice == last { continue }
             last = slice
@@ -64,14 +66,14 @@ extension Shard {
         return missing
     }
 
-    /// - Parameter crowded: the leaderboards whose parts have all been listed
-    private func missingParts(of key: LeaderboardKey, for attributes: [UInt8], _ crowded: inout Set<UInt32>)
+    /// - Parameter crowded: the leaderboards whose levels have all been listed
+    private func missingLevels(of key: LeaderboardKey, for attributes: [UInt8], _ crowded: inout Set<UInt32>)
         -> [MissingPiece]
     {
         guard let leaderboard = inMemory(key), !leaderboard.definition.runDimensions.isEmpty else { return [] }
         if attributes.withUnsafeBytes({ dimensionValues.isCrowded(leaderboard, for: $0) }) {
-            return crowded.insert(leaderboard.number).inserted ? missingParts(of: leaderboard) : []
+            return crowded.insert(leaderboard.number).inserted ? missingLevels(of: leaderboard) : []
         }
-        return attributes.withUnsafeBytes { missingParts(of: leaderboard, for: $0) }
+        return attributes.withUnsafeBytes { missingLevels(of: leaderboard, for: $0) }
     }
 }

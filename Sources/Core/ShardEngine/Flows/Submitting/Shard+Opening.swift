@@ -79,7 +79,7 @@ extension Shard {
         if isFinal { closesAt = now.advanced(by: settings.backfillGrace) }
         let operation = OpenSeasonOperation(
             leaderboard: leaderboard.number, window: window.name, season: season.id, start: season.start,
-            end: season.end ?? .never, closesAt: closesAt, isBackfill: isFinal && !leaderboard.kind.isPart)
+            end: season.end ?? .never, closesAt: closesAt, isBackfill: isFinal && !leaderboard.kind.isLevel)
         let name = SeasonName(window: window.name, id: season.id).encoded
         let outer = setCause(EventCause(.opening, in: leaderboard, number: closesAt.milliseconds, name: name), &record)
         apply(log(operation, into: &record))

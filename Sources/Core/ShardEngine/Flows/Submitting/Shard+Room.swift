@@ -13,13 +13,13 @@ extension Shard {
         _ record: inout RecordBuilder
     ) throws(Refusal) {
         // Otherwise a score would do these, and might be put off after others have counted.
-        try takeDueSnapshots(of: whole, closingOthers: whole.form.hasParts, into: &record)
+        try takeDueSnapshots(of: whole, closingOthers: whole.form.hasLevels, into: &record)
         try groups.lockGroupsAtEnd(in: whole, into: &record)
         let count = extra + byteCount(toEnter: batch, in: whole, &record)
         try record.reserve(isPromised ? min(count, record.emptyRoom) : count)
     }
 
-    /// An upper bound for what a batch logs. Precondition: the parts of its scores are in memory.
+    /// An upper bound for what a batch logs. Precondition: the levels of its scores are in memory.
     func byteCount(toEnter batch: SubmissionBatch, in whole: Leaderboard, _ record: inout RecordBuilder) -> Int {
         let bound = batch.count * settings.records.scoreByteCountMax
         // Measuring matters only when room is short.
@@ -32,21 +32,21 @@ extension Shard {
             let seasons = whole.definition.windows.compactMap { window in
                 whole.season(of: window, at: at).map { SeasonName(window: window.name, id: $0.id) }
             }
-            let parts = batch.text(submission.attributes).withUnsafeBytes { whole.parts(of: $0) }
+            let levels = batch.text(submission.attributes).withUnsafeBytes { whole.levels(of: $0) }
             let isLate = batch.offlineSecondsMax != nil && at < now
             let score = byteCount(of: submission, in: batch, seasons, isLate: isLate, whole, &record)
-            count += score * (1 + parts.count + (whole.draft == nil ? 0 : 1))
-            if whole.form.hasParts, !submission.requestKey.isEmpty {
+            count += score * (1 + levels.count + (whole.draft == nil ? 0 : 1))
+            if whole.form.hasLevels, !submission.requestKey.isEmpty {
                 // Its receipt repeats the outcomes.
-                count += (score - Int(submission.metadata.count)) * (1 + parts.count)
+                count += (score - Int(submission.metadata.count)) * (1 + levels.count)
             }
-            count += whole.noteCountMax(partCount: parts.count) * (Int(submission.user.count) + Self.noteByteCount)
-            if whole.draft != nil { count += score * parts.count }
-            if whole.reviewSummary != nil, !parts.isEmpty { count += 6 * Int(submission.attributes.count) }
-            for key in [whole.key] + parts.map(\.key) {
+            count += whole.noteCountMax(levelCount: levels.count) * (Int(submission.user.count) + Self.noteByteCount)
+            if whole.draft != nil { count += score * levels.count }
+            if whole.reviewSummary != nil, !levels.isEmpty { count += 6 * Int(submission.attributes.count) }
+            for key in [whole.key] + levels.map(\.key) {
                 let own = inMemory(key)
                 if own !== whole, seen.insert([key.id]).inserted {
-                    count += byteCount(toDefine: key, own, asPartOf: whole, &record)
+                    count += byteCount(toDefine: key, own, asLevelOf: whole, &record)
                     if whole.draft != nil { count += 2 * whole.replays.ofLevel.encoded.count + Self.noteByteCount }
                 }
                 for name in seasons where own?.index(ofSeason: name.id, window: name.window) == nil {
@@ -89,14 +89,14 @@ extension Shard {
         }
     }
 
-    /// A part that is out of date may lose its windows before it gets the new ones.
+    /// A level that is out of date may lose its windows before it gets the new ones.
     private func byteCount(
-        toDefine key: LeaderboardKey, _ part: Leaderboard?, asPartOf whole: Leaderboard, _ record: inout RecordBuilder
+        toDefine key: LeaderboardKey, _ level: Leaderboard?, asLevelOf whole: Leaderboard, _ record: inout RecordBuilder
     ) -> Int {
-        let wanted = whole.definition.definitionOfPart(version: part?.definition.version ?? 1)
-        if part?.definition == wanted { return 0 }
+        let wanted = whole.definition.definitionOfLevel(version: level?.definition.version ?? 1)
+        if level?.definition == wanted { return 0 }
         let operation = DefineOperation(leaderboard: .max, key: key, seed: 0, definition: wanted)
-        return record.measure(operation) * (part == nil ? 1 : 2)
+        return record.measure(operation) * (level == nil ? 1 : 2)
     }
 
     private func byteCount(toOpen name: SeasonName, _ record: inout RecordBuilder) -> Int {
@@ -107,7 +107,7 @@ extension Shard {
 
     /// Reserves the room to remove or erase a player everywhere in a leaderboard.
     ///
-    /// If the record is too short, the player leaves some parts and the command is put off. The whole comes last, so a
+    /// If the record is too short, the player leaves some levels and the command is put off. The whole comes last, so a
     /// moderator still sees the player if the node fails in between.
     func reserveRoom(
         toWithdraw user: [UInt8], from whole: Leaderboard, in erasure: PlayerErasure? = nil,
@@ -120,40 +120,40 @@ extension Shard {
         let each = user.withUnsafeBytes { name in
             record.measure(WithdrawalOperation(leaderboard: .max, user: name, loss: loss))
         }
-        let parts = partNumbers(of: whole).map(residentLeaderboard).filter { part in
-            user.withUnsafeBytes { part.hasMember($0) }
+        let levels = levelNumbers(of: whole).map(residentLeaderboard).filter { level in
+            user.withUnsafeBytes { level.hasMember($0) }
         }
-        let kept = erasure?.byteCount(inEachOf: Array(parts.prefix(Self.stepPartCountMax))) ?? 0
-        try spread(over: parts, of: user, each: each + kept, rest: extra + each, &record) { part, record in
-            if let erasure { return erasure.run(inPart: part, &record) }
-            // The part forgets the name, so the next attempt skips it. A later score brings the whole's marks back.
-            _ = user.withUnsafeBytes { erase($0, from: part, isErasure: false, into: &record) }
+        let kept = erasure?.byteCount(inEachOf: Array(levels.prefix(Self.stepLevelCountMax))) ?? 0
+        try spread(over: levels, of: user, each: each + kept, rest: extra + each, &record) { level, record in
+            if let erasure { return erasure.run(inLevel: level, &record) }
+            // The level forgets the name, so the next attempt skips it. A later score brings the whole's marks back.
+            _ = user.withUnsafeBytes { erase($0, from: level, isErasure: false, into: &record) }
         }
     }
 
-    /// How many parts one step changes for a player. A node's 64 attempts cover four full dimensions.
-    private static let stepPartCountMax = 1000
+    /// How many levels one step changes for a player. A node's 64 attempts cover four full dimensions.
+    private static let stepLevelCountMax = 1000
 
-    /// Reserves `each` bytes for every part, and `rest` besides. If they don't fit, it changes some parts and puts the
-    /// command off. At least one part is left, so that the last attempt still finds something to do.
+    /// Reserves `each` bytes for every level, and `rest` besides. If they don't fit, it changes some levels and puts the
+    /// command off. At least one level is left, so that the last attempt still finds something to do.
     func spread(
-        over parts: [Leaderboard], of user: [UInt8], each: Int, rest: Int, _ record: inout RecordBuilder,
+        over levels: [Leaderboard], of user: [UInt8], each: Int, rest: Int, _ record: inout RecordBuilder,
         _ change: (Leaderboard, inout RecordBuilder) -> Void
     ) throws(Refusal) {
         try record.requireCapacity(rest + each)
-        let count = rest + each * parts.count
+        let count = rest + each * levels.count
         // A full record would leave out the events of new leaders.
-        let announced = parts.prefix(Self.stepPartCountMax).map { byteCount(toReplace: user, in: $0) }
+        let announced = levels.prefix(Self.stepLevelCountMax).map { byteCount(toReplace: user, in: $0) }
         let (total, full) = (announced.reduce(0, +), record.room.fullByteCount)
-        if parts.count <= Self.stepPartCountMax, record.hasRoom(for: count),
-            total == 0 || parts.count == 1 || record.byteCount + 2 * count + total < full
+        if levels.count <= Self.stepLevelCountMax, record.hasRoom(for: count),
+            total == 0 || levels.count == 1 || record.byteCount + 2 * count + total < full
         {
             return try record.reserve(count)
         }
         let end = record.batchEnd
-        for (part, bytes) in zip(parts.dropLast(), announced)
+        for (level, bytes) in zip(levels.dropLast(), announced)
         where record.isBefore(end) && record.byteCount + min(bytes, full / 2) <= full {
-            change(part, &record)
+            change(level, &record)
         }
         throw record.putOff()
     }
@@ -161,9 +161,9 @@ extension Shard {
 
 extension Leaderboard {
     /// How many short operations one score can bring.
-    fileprivate func noteCountMax(partCount: Int) -> Int {
+    fileprivate func noteCountMax(levelCount: Int) -> Int {
         let reviews = members.ruleChecker == nil ? 0 : 2 * ReviewRule.Kind.allCases.count + 1
-        let marks = reviews > 0 || members.hasMarks ? partCount : 0
+        let marks = reviews > 0 || members.hasMarks ? levelCount : 0
         return 1 + reviews + marks + form.definition.contest.groups.count + (form.isTournament ? 5 : 0)
     }
 }

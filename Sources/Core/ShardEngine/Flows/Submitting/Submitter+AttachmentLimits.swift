@@ -1,9 +1,9 @@
 import Leaderboards
 package import ShardModel
 
-// A leaderboard moves between shards in memory, with its parts, so their attachments have a common limit.
+// A leaderboard moves between shards in memory, with its levels, so their attachments have a common limit.
 extension Submitter {
-    /// The pieces to load for `submitWithAttachment`. Near the limit, they include all parts, for their exact sizes.
+    /// The pieces to load for `submitWithAttachment`. Near the limit, they include all levels, for their exact sizes.
     package func missing(toAttach batch: SubmissionBatch, project: String) -> [MissingPiece] {
         let pieces = shard.missing(for: batch, at: [0], project: project)
         let submission = batch.submissions[0]
@@ -13,7 +13,7 @@ extension Submitter {
         let whole = shard.residentLeaderboard(number)
         let growthMax = Int(submission.attachment.count) * (1 + whole.form.definition.runDimensions.count)
         return attachmentBytes(of: whole) + growthMax > shard.settings.attachmentByteCountMax
-            ? shard.missingParts(of: whole) : []
+            ? shard.missingLevels(of: whole) : []
     }
 
     /// Throws unless the leaderboard and the plan have room for what a score's attachment adds.
@@ -25,15 +25,15 @@ extension Submitter {
         }
         let windows = whole.form.definition.windows
         var growth = try whole.attachmentGrowth(by: operation, windows: windows, hasDraft: whole.draft != nil)
-        for part in whole.parts(of: operation.attributes) {
-            let existing = shard.number(of: part, in: whole).map(shard.residentLeaderboard)
+        for level in whole.levels(of: operation.attributes) {
+            let existing = shard.number(of: level, in: whole).map(shard.residentLeaderboard)
             growth +=
                 try existing?.attachmentGrowth(by: operation, windows: windows, hasDraft: existing?.draft != nil)
                 ?? operation.attachmentByteCount
         }
         // A score that waits frees nothing yet, and reserves a copy for each level.
         if operation.isDeferred {
-            growth = operation.attachmentByteCount * (1 + whole.parts(of: operation.attributes).count)
+            growth = operation.attachmentByteCount * (1 + whole.levels(of: operation.attributes).count)
         }
         guard growth > 0 else { return }
         let used = attachmentBytes(of: whole)
@@ -49,10 +49,10 @@ extension Submitter {
         try shard.account(of: whole.key.project).require(Holdings(storedBytes: max(growth, 1)))
     }
 
-    /// With those that waiting runs have reserved. An upper bound while a part is only on disk.
+    /// With those that waiting runs have reserved. An upper bound while a level is only on disk.
     func attachmentBytes(of whole: Leaderboard) -> Int {
         var total = whole.runTally.reserved.attachmentBytes
-        for number in [whole.number] + shard.partNumbers(of: whole) {
+        for number in [whole.number] + shard.levelNumbers(of: whole) {
             switch shard.leaderboards[number] {
             case .resident(let leaderboard): total += leaderboard.awake?.members.attachedPieces?.byteCount ?? 0
             case .stored(let stored): total += stored.size.storedBytes

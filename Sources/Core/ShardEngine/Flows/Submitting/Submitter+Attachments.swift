@@ -38,7 +38,7 @@ extension Submitter {
         if trial.isReplay { return trial }
         let submission = batch.submissions[0]
         let (user, attachment) = (Array(batch.text(submission.user)), batch.text(submission.attachment))
-        let parts = batch.text(submission.attributes).withUnsafeBytes { whole.parts(of: $0) }
+        let levels = batch.text(submission.attributes).withUnsafeBytes { whole.levels(of: $0) }
         let prefix = AttachmentNote.upload(upload, of: user)
         guard let next = shard.attachments.lastPart(of: attachment, stagedAt: prefix, in: whole, &record) else {
             return nil
@@ -48,7 +48,7 @@ extension Submitter {
         try shard.reserveRoom(for: batch, in: whole, extra: next.count + extra, &record)
         let account = shard.account(of: whole.key.project)
         var (outcome, chargedBytes) = (trial, account.holdings.storedBytes)
-        let isAttached = try shard.attachments.attach(next, upload: upload, of: user, in: whole, parts, &record) {
+        let isAttached = try shard.attachments.attach(next, upload: upload, of: user, in: whole, levels, &record) {
             record throws(Refusal) in
             outcome = try submitOnlyScore(of: batch, project: whole.key.project, .usual, &record)
             // The score has paid for its own growth, or has freed the attachments that this one replaces.

@@ -10,7 +10,7 @@ extension Submitter {
     ) throws(Refusal) {
         if operation.attributes.isEmpty { return }
         try leaderboard.check(attributes: operation.attributes, allowingUnlisted: !passage.isChecked)
-        guard leaderboard.form.hasParts, passage.isChecked else { return }
+        guard leaderboard.form.hasLevels, passage.isChecked else { return }
         try shard.levels.admit(operation, to: leaderboard, at: record.time)
         shard.dimensionValues.makeRoom(for: operation.attributes, in: leaderboard, into: &record)
     }
@@ -91,8 +91,8 @@ extension Submitter {
         if !operation.terms.isEmpty || leaderboard.form.definition.contest.builds.isRequired {
             try shard.defined(leaderboard.key, at: now).checkTerms(of: operation)
         }
-        if !leaderboard.kind.isPart { try shard.quotas.requireBudget(for: operation, in: leaderboard) }
-        if leaderboard.form.hasParts { try shard.requireParts(for: operation, of: leaderboard) }
+        if !leaderboard.kind.isLevel { try shard.quotas.requireBudget(for: operation, in: leaderboard) }
+        if leaderboard.form.hasLevels { try shard.requireLevels(for: operation, of: leaderboard) }
         if operation.at != now { try requireBudget(forSeasonsOf: operation, in: leaderboard, at: now) }
     }
 
@@ -106,12 +106,12 @@ extension Submitter {
             let bytes = account.allowance.limits.storedBytesMax
         else { return }
         let now = whole.time(at: time)
-        let parts = whole.parts(of: operation.attributes).map {
+        let levels = whole.levels(of: operation.attributes).map {
             shard.number(of: $0, in: whole).map(shard.residentLeaderboard)
         }
         var openedCount = 0
         var seasonBytes = 0
-        for board in [whole] + parts {
+        for board in [whole] + levels {
             let count = whole.form.definition.windows.count { window in
                 let at = window.snapshotsKept == nil ? operation.at : now
                 guard operation.lateSeason(of: window.name) == nil,

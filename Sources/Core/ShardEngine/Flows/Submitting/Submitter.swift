@@ -140,7 +140,7 @@ package struct Submitter {
         }
         let start = operation.isDeferred ? nil : share?.meter
         defer { if let start { share?.charge(since: start, for: operation, in: leaderboard) } }
-        if leaderboard.form.isTournament, !leaderboard.kind.isPart, passage != .promised {
+        if leaderboard.form.isTournament, !leaderboard.kind.isLevel, passage != .promised {
             try shard.tournaments.play(operation, in: leaderboard, into: &record) { attempt, record throws(Refusal) in
                 guard let run else {
                     return try shard.admit(&attempt, to: leaderboard, outcome: &outcome, into: &record)

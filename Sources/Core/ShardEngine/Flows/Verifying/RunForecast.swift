@@ -4,7 +4,7 @@ import ShardModel
 /// What a score would do in each of its rankings. It changes nothing.
 struct RunForecast {
     struct Target {
-        let level: LeaderboardPart?
+        let level: LevelKey?
         /// Nil for all-time.
         let season: SeasonName?
         let isLate: Bool
@@ -22,7 +22,7 @@ struct RunForecast {
 
     var changesEntry: Bool { targets.contains { $0.newEntry != nil } }
 
-    /// Precondition: the score's parts are in memory.
+    /// Precondition: the score's levels are in memory.
     init(_ operation: SubmissionOperation, in whole: Leaderboard, of shard: Shard, at time: Timestamp) throws(Refusal) {
         let (definition, user) = (whole.definition, Array(operation.user))
         isHidden = whole.localMarks(of: user) != 0 || shard.bans.hasBan(on: user, in: whole.key.project)
@@ -39,7 +39,7 @@ struct RunForecast {
             }
         }
         let other = SubmissionTerms(checked: operation.terms).override
-        for level in [nil] + whole.parts(of: operation.attributes).map(Optional.some) {
+        for level in [nil] + whole.levels(of: operation.attributes).map(Optional.some) {
             let holder: Leaderboard? =
                 if let level { shard.number(of: level, in: whole).map(shard.residentLeaderboard) } else { whole }
             for (season, isLate) in seasons {

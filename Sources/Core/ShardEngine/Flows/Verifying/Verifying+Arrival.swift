@@ -97,7 +97,7 @@ extension Verifying {
         let growth = shard.quotas.growth(by: operation, in: whole)
         stored.reserved = RunReservation(
             entries: growth.entries, entryBytes: max(0, growth.storedBytes),
-            attachmentBytes: run.attachmentByteCount * whole.parts(of: operation.attributes).count)
+            attachmentBytes: run.attachmentByteCount * whole.levels(of: operation.attributes).count)
         stored.formerValues = run.attributes.map {
             String(decoding: whole.value(of: run.user, dimension: $0.name), as: UTF8.self)
         }

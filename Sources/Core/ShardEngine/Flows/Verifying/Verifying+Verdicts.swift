@@ -93,8 +93,8 @@ extension Verifying {
             defer { shard.setCause(outer, &record) }
             var outcome = SubmissionOutcome(status: .unchanged)
             if rest.isEmpty { return try enter(&operation, unverified: nil, in: whole, outcome: &outcome, &record) }
-            let parts = whole.parts(of: operation.attributes)
-            _ = try shard.attachments.attach(rest, upload: upload, of: user, in: whole, parts, &record) {
+            let levels = whole.levels(of: operation.attributes)
+            _ = try shard.attachments.attach(rest, upload: upload, of: user, in: whole, levels, &record) {
                 record throws(Refusal) in
                 try enter(&operation, unverified: nil, in: whole, outcome: &outcome, &record)
             }
@@ -113,10 +113,10 @@ extension Verifying {
         if whole.isHeld(operation.user) { throw .objection(.busy) }
         if whole.isStruck(operation) { throw .objection(.scoreStruck) }
         try whole.checkTerms(of: operation)
-        guard whole.form.hasParts else { return }
+        guard whole.form.hasLevels else { return }
         try shard.levels.admit(operation, to: whole, at: record.time)
         shard.dimensionValues.makeRoom(for: operation.attributes, in: whole, into: &record)
-        try shard.requireParts(for: operation, of: whole)
+        try shard.requireLevels(for: operation, of: whole)
     }
 
     /// Whether one of a run's levels was cleared while it waited.

@@ -44,28 +44,28 @@ final class PlayerErasure {
             + lastChanges.reduce(0) { $0 + $1.byteCount }
     }
 
-    /// Returns false if the leaderboard doesn't know the player. Precondition: its parts are in memory.
+    /// Returns false if the leaderboard doesn't know the player. Precondition: its levels are in memory.
     @discardableResult
     func run(_ record: inout RecordBuilder) -> Bool {
         let count = record.operationCount
         for change in changes { change(&record) }
         for removal in removals { shard.carryOut(removal, into: &record) }
-        let parts = shard.partNumbers(of: leaderboard)
+        let levels = shard.levelNumbers(of: leaderboard)
         _ = user.withUnsafeBytes { shard.erase($0, from: leaderboard, into: &record) }
-        for number in parts { run(inPart: shard.residentLeaderboard(number), &record) }
+        for number in levels { run(inLevel: shard.residentLeaderboard(number), &record) }
         let wasKnown = record.operationCount > count
         for change in lastChanges { change.run(&record) }
         return wasKnown
     }
 
-    /// An upper bound for what `run(inPart:)` logs in any one of some parts, besides the withdrawal.
-    func byteCount(inEachOf parts: [Leaderboard]) -> Int {
-        levelChanges.reduce(0) { $0 + (parts.map($1.byteCount).max() ?? 0) }
+    /// An upper bound for what `run(inLevel:)` logs in any one of some levels, besides the withdrawal.
+    func byteCount(inEachOf levels: [Leaderboard]) -> Int {
+        levelChanges.reduce(0) { $0 + (levels.map($1.byteCount).max() ?? 0) }
     }
 
-    func run(inPart part: Leaderboard, _ record: inout RecordBuilder) {
-        for change in levelChanges where user.withUnsafeBytes(part.findMember) != nil { change.run(part, &record) }
-        _ = user.withUnsafeBytes { shard.erase($0, from: part, into: &record) }
+    func run(inLevel level: Leaderboard, _ record: inout RecordBuilder) {
+        for change in levelChanges where user.withUnsafeBytes(level.findMember) != nil { change.run(level, &record) }
+        _ = user.withUnsafeBytes { shard.erase($0, from: level, into: &record) }
     }
 }
 

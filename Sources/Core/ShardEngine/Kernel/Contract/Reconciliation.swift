@@ -1,7 +1,7 @@
 /// Applies later erasures, bans, strikes and claims to a leaderboard from a backup.
 ///
 /// Where one can't be repeated exactly, it errs on the safe side and says so: a player is hidden, or a season loses its
-/// unclaimed rewards. Precondition: the parts and all seasons are in memory.
+/// unclaimed rewards. Precondition: the levels and all seasons are in memory.
 final class Reconciliation {
     struct Copy {
         let commitments: Commitments
@@ -24,8 +24,8 @@ final class Reconciliation {
 
     /// The copies of this very leaderboard, as opposed to others that were created with its id.
     var ownCopies: [Copy] { copies.filter { $0.commitments.incarnation == whole.incarnation } }
-    var wholeAndParts: [Leaderboard] {
-        [whole] + shard.partNumbers(of: whole).map(shard.residentLeaderboard)
+    var wholeAndLevels: [Leaderboard] {
+        [whole] + shard.levelNumbers(of: whole).map(shard.residentLeaderboard)
     }
 
     init(_ whole: Leaderboard, in shard: Shard, copies: [Copy], projectBans: [[UInt8]]) {
@@ -43,7 +43,7 @@ final class Reconciliation {
         let marks = whole.localMarks(of: user)
         guard marks & Commitments.banMarks == 0 else { return false }
         shard.setMarks(
-            marks | HidingReason.leaderboard.rawValue, of: user, on: whole, includingParts: true, into: &record)
+            marks | HidingReason.leaderboard.rawValue, of: user, on: whole, includingLevels: true, into: &record)
         return true
     }
 }

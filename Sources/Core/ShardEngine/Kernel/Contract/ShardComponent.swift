@@ -27,7 +27,7 @@ protocol ShardComponent: SendableMetatype {
     /// Asked before a result is announced, and for each claim. When a hold ends, call `Leaderboard.recheck`.
     func holds(on prize: Prize) -> PrizeHolds
 
-    /// Adds what a leaderboard, one of its parts or a sorted set has about a player.
+    /// Adds what a leaderboard, one of its levels or a sorted set has about a player.
     func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData)
 }
 

@@ -3,7 +3,7 @@ import ShardModel
 /// What eviction spares while a request loads many levels. Otherwise the first would leave before the last had arrived,
 /// and the request would never end.
 package struct AwaitedLevels {
-    /// The wholes, and all their parts.
+    /// The wholes, and all their levels.
     private var numbers: Set<UInt32> = []
     private var seasons: Set<SeasonName> = []
 
@@ -27,8 +27,8 @@ package struct AwaitedLevels {
 
     private mutating func addWhole(of number: UInt32, in shard: Shard) {
         guard !numbers.contains(number), let key = shard.leaderboards[number]?.key,
-            let whole = shard.inMemory(shard.whole(of: key)), whole.form.hasParts
+            let whole = shard.inMemory(shard.whole(of: key)), whole.form.hasLevels
         else { return }
-        numbers.formUnion(shard.partNumbers(of: whole) + [whole.number])
+        numbers.formUnion(shard.levelNumbers(of: whole) + [whole.number])
     }
 }

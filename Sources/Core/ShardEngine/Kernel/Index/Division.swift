@@ -32,7 +32,7 @@ package struct Division: Hashable, ByteCoded {
     let isRelayed: Bool
     /// Whether an earlier attempt may have given those numbers to other leaderboards. The child sets it.
     var reusesNumbers = false
-    /// Whether a Redis key that is named like a part goes by its own hash. Before `LogRevision` 3, it followed the key
+    /// Whether a Redis key that is named like a level goes by its own hash. Before `LogRevision` 3, it followed the key
     /// with which its name begins.
     package var isByKind = false
 

@@ -29,7 +29,7 @@ final class ResidencyList {
     /// Adds a leaderboard that is in use. If the list is too long, looks at the first ones.
     func enter(_ leaderboard: Leaderboard) {
         leaderboard.isListed = true
-        if leaderboard.kind == .part, levels.count < Self.levelCountMax { return levels.append(leaderboard) }
+        if leaderboard.kind == .level, levels.count < Self.levelCountMax { return levels.append(leaderboard) }
         listed.append(leaderboard)
         // Two for each new one, because some are still referenced and stay in the list.
         for _ in 0..<2 where listed.count > Self.awakeMax { lookAtFirst() }
@@ -100,7 +100,7 @@ extension Leaderboard {
     func join(_ account: UsageAccount) {
         self.account = account
         // The numbers were those of another shard.
-        awake?.members.parts = nil
+        awake?.members.levels = nil
         Components.didMove(self)
         share(account.shared(form))
         enlist()

@@ -100,7 +100,7 @@ extension Shard {
         numbers[key].map { deadlines.isOver($0, at: now) } ?? false
     }
 
-    /// The leaderboard that a part or a draft belongs to, and goes with. Otherwise the key itself.
+    /// The leaderboard that a level or a draft belongs to, and goes with. Otherwise the key itself.
     func whole(of key: LeaderboardKey) -> LeaderboardKey {
         // By the id alone, because every release must replay a division alike.
         guard key.kind.policy.moved == .withOwner else { return key }

@@ -26,15 +26,15 @@ extension Shard {
 
     /// The pieces to load for a command.
     ///
-    /// - Parameter withParts: whether the command may remove something, and so needs the leaderboard's parts: there may
+    /// - Parameter withLevels: whether the command may remove something, and so needs the leaderboard's levels: there may
     ///   be thousands
-    package func missing(for key: LeaderboardKey, withParts: Bool = true) -> [MissingPiece] {
+    package func missing(for key: LeaderboardKey, withLevels: Bool = true) -> [MissingPiece] {
         if let whole = missingWhole(key) { return [whole] }
         if case let store = missingStore(of: key.project), !store.isEmpty { return store }
         guard hasStored, let number = numbers[key], case .resident(let leaderboard)? = leaderboards[number] else {
             return []
         }
-        return withParts ? missingParts(of: leaderboard) : Components.missing(toWrite: leaderboard, in: self)
+        return withLevels ? missingLevels(of: leaderboard) : Components.missing(toWrite: leaderboard, in: self)
     }
 
     /// The pieces to load for a query.
@@ -45,8 +45,8 @@ extension Shard {
             return [piece]
         }
         let now = whole.time(at: now)
-        guard let part = partNumber(of: selector, in: whole) else { return whole.missingSeason(selector, now: now) }
-        switch leaderboards[part] {
+        guard let level = levelNumber(of: selector, in: whole) else { return whole.missingSeason(selector, now: now) }
+        switch leaderboards[level] {
         case .resident(let resident): return resident.missingSeason(whole.naming(selector, now: now), now: now)
         case .stored(let stored): return [.leaderboard(stored)]
         case nil: return []
@@ -61,11 +61,11 @@ extension Shard {
     /// Whether any leaderboard is only on disk.
     package var hasStored: Bool { bookkeeping.storedCount > 0 }
 
-    /// As `missing(for:withParts:)`, for the UTF-8 of a key's id.
-    package func missing(for id: UnsafeRawBufferPointer, of project: String, withParts: Bool) -> [MissingPiece] {
+    /// As `missing(for:withLevels:)`, for the UTF-8 of a key's id.
+    package func missing(for id: UnsafeRawBufferPointer, of project: String, withLevels: Bool) -> [MissingPiece] {
         guard numbers.number(of: id, project: project) != nil else { return missingStore(of: project) }
         return missing(
-            for: LeaderboardKey(project: project, id: String(decoding: id, as: UTF8.self)), withParts: withParts)
+            for: LeaderboardKey(project: project, id: String(decoding: id, as: UTF8.self)), withLevels: withLevels)
     }
 
     /// The pieces to load before creating a leaderboard: an expired set with the same key, which is deleted first, and

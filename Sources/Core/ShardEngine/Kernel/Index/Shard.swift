@@ -212,7 +212,7 @@ package final class Shard {
 package struct StoredLeaderboard: Hashable, Sendable {
     package let number: UInt32
     package let key: LeaderboardKey
-    /// Checkpoints don't store it. See `Shard.identifyParts`.
+    /// Checkpoints don't store it. See `Shard.identifyLevels`.
     var kind: KeyKind
     /// Serial of its manifest.
     package internal(set) var manifest: UInt64

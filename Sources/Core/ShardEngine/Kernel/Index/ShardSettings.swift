@@ -9,7 +9,7 @@ package struct ShardSettings: Hashable, Sendable {
     package var requestCountMax = 65_536
     /// Maximum size of one project's archived request keys in a shard. The owner logs it, so nodes may differ.
     package var requestByteCountMax = 8 << 30
-    /// Maximum size of a leaderboard's attachments, with its parts. Affects only what is refused, so nodes may differ.
+    /// Maximum size of a leaderboard's attachments, with its levels. Affects only what is refused, so nodes may differ.
     package var attachmentByteCountMax = 256 << 20
     /// How far in the future a score's time may be, relative to the node's clock.
     package var futureTolerance: Duration = .seconds(5 * 60)
@@ -22,7 +22,7 @@ package struct ShardSettings: Hashable, Sendable {
     /// How many players of a leaderboard its rules can hide, and its number of open reviews from which they are merged.
     package var flaggedCountMax = 100_000
     /// Maximum number of values of a run dimension.
-    package var partCountMax = LeaderboardPart.countMax
+    package var levelCountMax = LevelKey.countMax
     /// Maximum number of uploads whose progress a shard remembers.
     package var uploadCountMax = 10_000
     /// Maximum number of a project's API keys whose requests are counted separately.
@@ -42,7 +42,7 @@ package struct ShardSettings: Hashable, Sendable {
         records = .small
         // Not `requestCountMax`: the table has to hold all keys until the archive takes over.
         uploadCountMax = 8
-        (leaderboardCountMax, partCountMax, flaggedCountMax) = (256, 12, 200)
+        (leaderboardCountMax, levelCountMax, flaggedCountMax) = (256, 12, 200)
         // Enough for two windows to need a `SeasonIndex`.
         openSeasonCountMax = 10
     }

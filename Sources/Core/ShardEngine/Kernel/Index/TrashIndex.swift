@@ -1,7 +1,7 @@
 import Leaderboards
 import ShardModel
 
-/// The deleted leaderboards of a shard, each with the numbers of the whole and its parts. Derived from their keys.
+/// The deleted leaderboards of a shard, each with the numbers of the whole and its levels. Derived from their keys.
 struct TrashIndex {
     private var projects: [String: [DeletedLeaderboard: Set<UInt32>]] = [:]
     /// By project. See `TombstoneKind`.

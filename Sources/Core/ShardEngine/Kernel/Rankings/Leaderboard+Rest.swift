@@ -68,15 +68,15 @@ extension Leaderboard {
         }
     }
 
-    /// Doesn't unfold a part that lacks the member, because a ban or an erasure asks each of thousands.
+    /// Doesn't unfold a level that lacks the member, because a ban or an erasure asks each of thousands.
     func findMember(_ name: UnsafeRawBufferPointer) -> UInt32? {
-        if isResting, kind.isPart, folded.withUnsafeBytes({ try? mayHave(name, inFolded: $0) }) == false { return nil }
+        if isResting, kind.isLevel, folded.withUnsafeBytes({ try? mayHave(name, inFolded: $0) }) == false { return nil }
         return members.table.find(name)
     }
 
-    /// The same without unfolding any part.
+    /// The same without unfolding any level.
     func hasMember(_ name: UnsafeRawBufferPointer) -> Bool {
-        guard isResting, kind == .part else { return findMember(name) != nil }
+        guard isResting, kind == .level else { return findMember(name) != nil }
         return folded.withUnsafeBytes { try? mayHave(name, inFolded: $0) } != false
     }
 

@@ -24,7 +24,7 @@ extension Leaderboard {
             isAccepted = try accepts(operation, of: found)
         }
         let member = found ?? addMember(named: operation.user)
-        if form.hasParts { noteRunValues(operation.attributes) }
+        if form.hasLevels { noteRunValues(operation.attributes) }
         // In older records every run changed the member's dimensions, even if it wasn't accepted.
         if isAccepted || !operation.goesByTime { applyAttributes(of: operation, to: member) }
         outcome.status = plan.change.isAccepted ? .accepted : .unchanged

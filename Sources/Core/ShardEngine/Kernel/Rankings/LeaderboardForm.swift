@@ -17,7 +17,7 @@ final class LeaderboardForm {
     let columnTypes: [Column.ValueType]
     /// Whether a column adds up, and so may overflow.
     let hasSums: Bool
-    let hasParts: Bool
+    let hasLevels: Bool
     /// The indices of the dimensions that describe the player.
     let playerDimensions: [Int]
     /// By the index of the dimension. Nil if it takes any value.
@@ -33,7 +33,7 @@ final class LeaderboardForm {
         columnNames = definition.columns.map(\.name)
         columnTypes = definition.columns.map(\.type)
         hasSums = definition.columns.contains { $0.operator == .sum || $0.operator == .count }
-        hasParts = !definition.runDimensions.isEmpty
+        hasLevels = !definition.runDimensions.isEmpty
         expires = definition.expiry.idleDays != nil
         playerDimensions = definition.dimensions.indices.filter {
             definition.describesPlayer(definition.dimensions[$0])

@@ -43,7 +43,7 @@ final class Members {
     var openSeasons: OpenSeasons?
     /// Nil until a leaderboard with many seasons looks one up.
     var seasonIndex: SeasonIndex?
-    var parts: KnownParts?
+    var levels: KnownLevels?
     /// Counts the seasons that changes of dimension values have visited. Not stored.
     var seasonWork = 0
     /// During a checkpoint: the chunks written so far, with their serials.
@@ -204,7 +204,7 @@ final class Members {
         // Stored rows of withdrawn members may still have the numbers, which loading checks.
         if dimension < dimensionCount { dictionaries[dimension].free(numbers, isTrimmed: withdrawn.isEmpty) }
         size.storedBytes += storedValueBytes
-        (countsValues, parts) = (true, nil)
+        (countsValues, levels) = (true, nil)
     }
 
     /// Call this for each new definition.

@@ -11,37 +11,37 @@ extension Shard {
 
     /// Sets all reasons but the project's.
     func setMarks(
-        _ marks: UInt8, of user: [UInt8], on leaderboard: Leaderboard, includingParts: Bool = false,
+        _ marks: UInt8, of user: [UInt8], on leaderboard: Leaderboard, includingLevels: Bool = false,
         into record: inout RecordBuilder
     ) {
         let old = leaderboard.localMarks(of: user)
         guard marks != old else { return }
         let operation = HidingOperation(
-            leaderboard: leaderboard.number, user: user, marks: marks, includesParts: includingParts,
+            leaderboard: leaderboard.number, user: user, marks: marks, includesLevels: includingLevels,
             isAnnounced: (old == 0) != (marks == 0))
         apply(log(operation, into: &record))
     }
 
-    /// Hides a player in a part for the same reasons as in the whole.
+    /// Hides a player in a level for the same reasons as in the whole.
     func copyMarks(
-        _ marks: UInt8, of user: UnsafeRawBufferPointer, to part: Leaderboard, into record: inout RecordBuilder
+        _ marks: UInt8, of user: UnsafeRawBufferPointer, to level: Leaderboard, into record: inout RecordBuilder
     ) {
-        if marks == HidingReason.leaderboard.rawValue, part.findMember(user) != nil {
-            hide(true, user, on: part, into: &record)
+        if marks == HidingReason.leaderboard.rawValue, level.findMember(user) != nil {
+            hide(true, user, on: level, into: &record)
         } else {
-            setMarks(marks, of: Array(user), on: part, into: &record)
+            setMarks(marks, of: Array(user), on: level, into: &record)
         }
     }
 
-    func partNumbers(changedBy operation: HidingOperation) -> [UInt32] {
-        operation.includesParts ? partNumbers(of: residentLeaderboard(operation.leaderboard)) : []
+    func levelNumbers(changedBy operation: HidingOperation) -> [UInt32] {
+        operation.includesLevels ? levelNumbers(of: residentLeaderboard(operation.leaderboard)) : []
     }
 
     func apply(_ operation: HidingOperation) {
-        let parts = partNumbers(changedBy: operation).map(residentLeaderboard).filter { part in
-            operation.user.withUnsafeBytes { part.hasMember($0) }
+        let levels = levelNumbers(changedBy: operation).map(residentLeaderboard).filter { level in
+            operation.user.withUnsafeBytes { level.hasMember($0) }
         }
-        for leaderboard in [residentLeaderboard(operation.leaderboard)] + parts {
+        for leaderboard in [residentLeaderboard(operation.leaderboard)] + levels {
             leaderboard.setMarks(operation.marks, of: operation.user)
             changed(leaderboard)
         }
@@ -67,7 +67,7 @@ extension Shard {
     /// Hides a player without entries, and makes no event.
     func hideSilently(_ user: [UInt8], marks: UInt8, on leaderboard: Leaderboard, into record: inout RecordBuilder) {
         let operation = HidingOperation(
-            leaderboard: leaderboard.number, user: user, marks: marks, includesParts: false, isAnnounced: false)
+            leaderboard: leaderboard.number, user: user, marks: marks, includesLevels: false, isAnnounced: false)
         apply(log(operation, into: &record))
     }
 }

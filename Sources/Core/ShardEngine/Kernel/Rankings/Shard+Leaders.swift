@@ -121,7 +121,7 @@ extension Shard {
     }
 
     private func announcesLeaders(of leaderboard: Leaderboard) -> Bool {
-        guard leaderboard.kind == .part else { return leaderboard.kind.policy.events == .always }
+        guard leaderboard.kind == .level else { return leaderboard.kind.policy.events == .always }
         return leaderboard.key.announcedLevel != nil
     }
 
@@ -192,11 +192,11 @@ extension FeedEvent.Lead: FieldCoded {
 }
 
 extension LeaderboardKey {
-    /// Nil unless this is the key of a level's part.
-    var announcedLevel: LeaderboardPart? {
+    /// Nil unless this is the key of a level.
+    var announcedLevel: LevelKey? {
         let names = id.utf8.split(separator: 1, maxSplits: 2).map { String(decoding: $0, as: UTF8.self) }
-        guard names.count == 3, kind == .part else { return nil }
+        guard names.count == 3, kind == .level else { return nil }
         let whole = LeaderboardKey(project: project, id: names[0])
-        return LeaderboardPart(whole: whole, dimension: names[1], value: names[2])
+        return LevelKey(whole: whole, dimension: names[1], value: names[2])
     }
 }

@@ -14,8 +14,8 @@ extension Shard {
     package func sortedSet(_ key: LeaderboardKey, at now: Timestamp) -> SortedSet? {
         guard let number = numbers[key] else { return nil }
         let leaderboard = residentLeaderboard(number)
-        // Clients have access to a part only through its leaderboard.
-        guard leaderboard.kind.holdsSortedSet || leaderboard.kind.mayOwnParts, !leaderboard.isExpired(at: now) else {
+        // Clients have access to a level only through its leaderboard.
+        guard leaderboard.kind.holdsSortedSet || leaderboard.kind.mayOwnLevels, !leaderboard.isExpired(at: now) else {
             return nil
         }
         leaderboard.lastUse = now
@@ -66,7 +66,7 @@ extension Shard {
     /// Deletes a set, or a leaderboard with all its boards.
     package func delete(_ set: SortedSet, into record: inout RecordBuilder) {
         if set.isPlain { Components.willDelete(set: set.leaderboard.key, in: self, into: &record) }
-        deleteParts(of: set.leaderboard.number, into: &record)
+        deleteLevels(of: set.leaderboard.number, into: &record)
         discard(set.leaderboard.number, into: &record)
     }
 

@@ -20,15 +20,15 @@ extension Shard {
             throw .unknownWindow
         }
         if whole.form.definition.runDimensions.contains(dimension) {
-            let part = try partNumber(of: selector, in: whole).map(loaded)
-            return try self.view(of: whole, in: part, whole.naming(selector, now: now), now: now)
+            let level = try levelNumber(of: selector, in: whole).map(loaded)
+            return try self.view(of: whole, in: level, whole.naming(selector, now: now), now: now)
         }
         view.dimension = index
         view.tree = whole.members.number(of: Array((selector.value ?? "").utf8), dimension: index) ?? .max
         return view
     }
 
-    /// The selected board of `owner`, which is the whole or one of its parts. The whole decides about windows.
+    /// The selected board of `owner`, which is the whole or one of its levels. The whole decides about windows.
     func view(
         of whole: Leaderboard, in owner: Leaderboard?, _ selector: BoardSelector, now: Timestamp
     ) throws(Refusal) -> BoardView {
@@ -49,7 +49,7 @@ extension Shard {
         {
             return BoardView(board: owner.allTime, season: due.season, sharesRanks: sharesRanks, isDueSnapshot: true)
         }
-        // A part without the window has no entries in it.
+        // A level without the window has no entries in it.
         guard let owner, let index = try? owner.index(of: selector, now: now) else {
             return BoardView(board: nil, season: try whole.season(of: selector, now: now), sharesRanks: sharesRanks)
         }

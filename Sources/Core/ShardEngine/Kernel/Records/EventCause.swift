@@ -22,7 +22,7 @@ struct EventCause: Hashable, Sendable, ByteCoded {
     /// - Parameters:
     ///   - number: with `name`, tells the work from all other work of its kind on the leaderboard
     init?(_ kind: Kind, in leaderboard: Leaderboard, number: Int64, name: [UInt8] = []) {
-        guard leaderboard.kind.mayOwnParts || kind == .expiry && leaderboard.kind == .part else { return nil }
+        guard leaderboard.kind.mayOwnLevels || kind == .expiry && leaderboard.kind == .level else { return nil }
         var writer = ByteWriter()
         writer.write(kind.rawValue)
         writer.write(leaderboard.incarnation)

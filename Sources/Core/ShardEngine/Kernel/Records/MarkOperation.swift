@@ -30,16 +30,16 @@ extension MarkOperation {
 }
 
 /// Operation 41, sets the reasons why a leaderboard hides a player, as the bits of `HidingReason`. It may also apply to
-/// all parts that have the player, and makes an event if it is announced.
+/// all levels that have the player, and makes an event if it is announced.
 struct HidingOperation: LeaderboardOperation, FieldCoded {
     var tag: OperationTag { .hiding }
     let leaderboard: UInt32
     let user: [UInt8]
     let marks: UInt8
-    let includesParts: Bool
+    let includesLevels: Bool
     let isAnnounced: Bool
 
     static let layout = Layout(
-        Self.init, .fixed(\.leaderboard), .bytes(\.user), .fixed(\.marks), .flag(\.includesParts), .flag(\.isAnnounced)
+        Self.init, .fixed(\.leaderboard), .bytes(\.user), .fixed(\.marks), .flag(\.includesLevels), .flag(\.isAnnounced)
     ).checking("user") { 1...LeaderboardDefinition.userByteCountMax ~= $0.user.count }
 }

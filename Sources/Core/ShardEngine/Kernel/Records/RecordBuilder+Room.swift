@@ -1,4 +1,3 @@
-import Leaderboards
 package import ShardModel
 
 // A step can't be undone, so it makes sure of its room before it changes anything (docs/internals/log.md).
@@ -93,9 +92,9 @@ extension RecordBuilder {
         /// About 20 ms.
         static let stepMax = 4096
         static let newSeason = 2
-        static let newPart = 8
+        static let newLevel = 8
 
-        static func score(inPartWithWindows count: Int) -> Int { 4 + 3 * count }
+        static func score(inLevelWithWindows count: Int) -> Int { 4 + 3 * count }
     }
 }
 
@@ -103,7 +102,7 @@ extension RecordRoom {
     /// Due work stops at this length of a record.
     static let dueWorkByteCountMax = 256 << 10
 
-    /// Upper bound for one score, with its parts, new seasons and reviews.
+    /// Upper bound for one score, with its levels, new seasons and reviews.
     var scoreByteCountMax: Int { min(48 << 10, byteCountMax / 4) }
     /// Upper bound for closing one season, with its winners and rewards, and for a score after that.
     var closingByteCountMax: Int { min(176 << 10, byteCountMax / 4 * 3) }

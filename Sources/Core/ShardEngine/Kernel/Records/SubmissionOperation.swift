@@ -36,7 +36,7 @@ struct SubmissionOperation {
     /// Whether the score's time decides about its place and about `latest` columns, and only accepted runs change the
     /// member's dimensions.
     var goesByTime = false
-    /// Whether a submission to a part makes events. Older logs have none.
+    /// Whether a submission to a level makes events. Older logs have none.
     var hasLevelEvents = false
     /// Then no limit refuses it any more. Not logged.
     var hasPassedTrial = false

@@ -30,7 +30,7 @@ extension Leaderboard {
 
     /// When a season closes because its tournament's duration is over. Nil if the window's schedule decides.
     func earlyClosing(of season: Season, window: String) -> Timestamp? {
-        guard form.isTournament, !kind.isPart, let rules = form.definition.contest.tournament,
+        guard form.isTournament, !kind.isLevel, let rules = form.definition.contest.tournament,
             rules.closesAfterDuration,
             rules.window == window
         else { return nil }

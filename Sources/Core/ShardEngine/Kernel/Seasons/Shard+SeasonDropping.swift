@@ -33,9 +33,9 @@ extension Shard {
         if isSnapshot { series.onDisk = nil }
         let isFirst = series.trimmedWindows.insert(closed.window).inserted
         var dropped: [SeasonName] = []
-        // A part has no results of its own.
+        // A level has no results of its own.
         var holder = leaderboard
-        if leaderboard.kind.isPart, let number = numbers[whole(of: leaderboard.key)],
+        if leaderboard.kind.isLevel, let number = numbers[whole(of: leaderboard.key)],
             case .resident(let owner)? = leaderboards[number]
         {
             holder = owner

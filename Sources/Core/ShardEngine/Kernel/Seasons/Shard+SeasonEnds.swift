@@ -6,20 +6,20 @@ extension Shard {
     func byteCount(toSetEndOf name: SeasonName, in whole: Leaderboard, _ record: inout RecordBuilder) -> Int {
         let operation = EndSeasonOperation(
             leaderboard: nextNumber, window: name.window, season: name.id, end: .never, closesAt: .never)
-        let count = partNumbers(of: whole).count {
-            let part = residentLeaderboard($0)
-            if part.isResting { return part.seasonSlots.contains { $0.name == name } }
-            return part.index(ofSeason: name.id, window: name.window) != nil
+        let count = levelNumbers(of: whole).count {
+            let level = residentLeaderboard($0)
+            if level.isResting { return level.seasonSlots.contains { $0.name == name } }
+            return level.index(ofSeason: name.id, window: name.window) != nil
         }
         return (1 + count) * record.measure(operation)
     }
 
-    /// Changes the end of an open season, also in the parts and the draft.
+    /// Changes the end of an open season, also in the levels and the draft.
     func setEnd(
         _ end: Timestamp, ofSeason id: String, of window: WindowDefinition, in leaderboard: Leaderboard,
         into record: inout RecordBuilder
     ) {
-        for number in [leaderboard.number] + partNumbers(of: leaderboard) {
+        for number in [leaderboard.number] + levelNumbers(of: leaderboard) {
             let board = residentLeaderboard(number)
             guard let index = board.index(ofSeason: id, window: window.name), !board.seasons[index].isClosed else {
                 continue

@@ -47,7 +47,7 @@ extension Leaderboard {
         return try season(of: selector, now: now).flatMap { index(ofSeason: $0.id, window: window) }
     }
 
-    /// The selector for a part, which doesn't know of a season that was ended early without a run of its own.
+    /// The selector for a level, which doesn't know of a season that was ended early without a run of its own.
     func naming(_ selector: BoardSelector, now: Timestamp) -> BoardSelector {
         guard let window = selector.window, !showsAllTime(window) else { return selector }
         var named = selector

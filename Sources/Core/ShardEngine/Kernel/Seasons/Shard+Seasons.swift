@@ -23,8 +23,8 @@ extension Shard {
             leaderboard: leaderboard.number, window: slot.window, season: slot.season.id,
             entryCount: board?.count ?? 0, content: board?.content ?? .zero)
         let isBackfill = leaderboard.isBackfill(slot)
-        // Nobody is told of parts.
-        if !leaderboard.kind.isPart {
+        // Nobody is told of levels.
+        if !leaderboard.kind.isLevel {
             operation.first = board.map(leaderboard.firstEntries) ?? []
             (operation.isBackfill, operation.identity) = (isBackfill, Components.identity(of: slot, in: leaderboard))
         }
@@ -46,8 +46,8 @@ extension Shard {
         }
         var series = ClosingSeries()
         for slot in leaderboard.dueSlots(at: now, inWindows: { closingOthers || leaderboard.showsAllTime($0) }) {
-            // A part names no winners, so its closing is short. By then the whole has taken the score.
-            if !leaderboard.kind.isPart { try record.requireRoomForClosing() }
+            // A level names no winners, so its closing is short. By then the whole has taken the score.
+            if !leaderboard.kind.isLevel { try record.requireRoomForClosing() }
             guard mayClose(slot, of: leaderboard, into: &record) else { continue }
             close(slot, of: leaderboard, &series, into: &record)
         }
@@ -91,17 +91,17 @@ extension Shard {
         changed(leaderboard)
     }
 
-    /// Closes the seasons of a part that its whole has closed, so that a change of open seasons leaves them alone.
+    /// Closes the seasons of a level that its whole has closed, so that a change of open seasons leaves them alone.
     ///
     /// - Parameter whole: required in the trash
-    func closeLaggingSeasons(of part: Leaderboard, in whole: Leaderboard? = nil, into record: inout RecordBuilder) {
-        for slot in (whole ?? inMemory(self.whole(of: part.key)))?.laggingSeasons(of: part) ?? [] {
-            guard part.kind.isInTrash else {
-                close(slot, of: part, into: &record)
+    func closeLaggingSeasons(of level: Leaderboard, in whole: Leaderboard? = nil, into record: inout RecordBuilder) {
+        for slot in (whole ?? inMemory(self.whole(of: level.key)))?.laggingSeasons(of: level) ?? [] {
+            guard level.kind.isInTrash else {
+                close(slot, of: level, into: &record)
                 continue
             }
             let closing = CloseSeasonOperation(
-                leaderboard: part.number, window: slot.window, season: slot.season.id,
+                leaderboard: level.number, window: slot.window, season: slot.season.id,
                 entryCount: slot.board?.count ?? 0, content: slot.board?.content ?? .zero)
             apply(log(closing, into: &record))
         }
@@ -112,9 +112,9 @@ extension Leaderboard {
     /// Whether its project is above a hard limit on entries or bytes. A snapshot that is due can't be refused.
     var exceedsPlan: Bool { account?.admits(entries: 0, storedBytes: 0) == false }
 
-    /// The open seasons of a part that are closed here, except snapshots.
-    func laggingSeasons(of part: Leaderboard) -> [SeasonSlot] {
-        part.seasons.filter { own in
+    /// The open seasons of a level that are closed here, except snapshots.
+    func laggingSeasons(of level: Leaderboard) -> [SeasonSlot] {
+        level.seasons.filter { own in
             !own.isClosed && !own.isDraft && !showsAllTime(own.window)
                 && index(ofSeason: own.season.id, window: own.window).map { seasons[$0].isClosed } == true
         }

@@ -89,21 +89,21 @@ package struct Quotas {
         try account.require(growth(by: operation, in: leaderboard))
     }
 
-    /// The entries and parts that a submission adds.
+    /// The entries and levels that a submission adds.
     func growth(by operation: SubmissionOperation, in leaderboard: Leaderboard) -> Holdings {
         var growth = leaderboard.growth(by: operation, leaderboard.members.table.find(operation.user))
         _ = forEachAttribute(in: operation.attributes) { name, value in
             guard let dimension = leaderboard.form.dimension(named: name) else { return }
             growth.storedBytes += leaderboard.members.growth(byValue: Array(value), dimension: dimension)
         }
-        for part in leaderboard.parts(of: operation.attributes) {
-            if let number = shard.number(of: part, in: leaderboard) {
+        for level in leaderboard.levels(of: operation.attributes) {
+            if let number = shard.number(of: level, in: leaderboard) {
                 let existing = shard.residentLeaderboard(number)
                 growth += existing.growth(by: operation, existing.members.table.find(operation.user))
             } else {
                 let entryBytes = StoredBytes.ofEntry(columns: leaderboard.rules.columns.count, dimensions: 0)
                 growth += leaderboard.growth(by: operation, nil, entryBytes: entryBytes)
-                growth.storedBytes += StoredBytes.ofLeaderboard(part.key)
+                growth.storedBytes += StoredBytes.ofLeaderboard(level.key)
             }
         }
         return growth
@@ -135,7 +135,7 @@ package struct Quotas {
 
     /// Throws if the plan has no room for a plain set that replaces the current one.
     ///
-    /// - Parameter staged: its earlier parts, if they don't count yet
+    /// - Parameter staged: its earlier levels, if they don't count yet
     package func requireBudget(
         toReplace old: SortedSet?, withMembers count: Int, nameByteCount: Int, of key: LeaderboardKey,
         staged: Holdings = Holdings()
@@ -173,7 +173,7 @@ extension Leaderboard {
         let rowsMax = 1 + form.definition.windows.count
         let partsMax = operation.attributes.isEmpty ? 0 : form.definition.runDimensions.count
         let bytesMax =
-            (1 + partsMax) * (rowsMax * perRow + perMember) + partsMax * LeaderboardPart.storedBytesMax
+            (1 + partsMax) * (rowsMax * perRow + perMember) + partsMax * LevelKey.storedBytesMax
             + (operation.attributes.isEmpty ? 0 : StoredBytes.ofValuesMax)
         return Holdings(entries: (1 + partsMax) * rowsMax, storedBytes: bytesMax)
     }
@@ -204,8 +204,8 @@ extension Leaderboard {
     }
 }
 
-extension LeaderboardPart {
-    /// Upper bound for the stored bytes of an empty part.
+extension LevelKey {
+    /// Upper bound for the stored bytes of an empty level.
     fileprivate static var storedBytesMax: Int { 1024 }
 }
 

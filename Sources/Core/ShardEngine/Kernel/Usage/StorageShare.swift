@@ -9,7 +9,7 @@ struct StorageShare {
     /// What a score adds, apart from its attachment.
     struct Growth {
         var holdings = Holdings()
-        var partCount = 0
+        var levelCount = 0
     }
 
     /// What the change in `Quotas.charging` has asked of the plan.
@@ -36,42 +36,42 @@ struct StorageShare {
             // Players who have their entries keep playing in a full game.
             try require(growth, keepingReserve: growth.entries > 0)
         }
-        guard whole.form.hasParts else { return }
+        guard whole.form.hasLevels else { return }
         for (index, dimension) in whole.form.definition.dimensions.enumerated() {
             let pool = values(of: whole, used: whole.members.usedValueCount(dimension: index))
             guard let bound = account.ledger.bound(on: 1, in: pool, for: sender),
                 whole.form.definition.allowedValues[dimension] == nil,
-                let part = newParts(of: operation, in: whole).first(where: { $0.dimension == dimension }),
-                !isDeclared(part.value, index)
+                let new = newLevels(of: operation, in: whole).first(where: { $0.dimension == dimension }),
+                !isDeclared(new.value, index)
             else { continue }
             throw bound.refusal(Refusal.shareUsed, "values of dimension \(dimension)")
         }
     }
 
     /// For `charge(since:for:in:)`. Measuring is much cheaper than `growth(by:in:)`.
-    var meter: Growth { Growth(holdings: account.holdings, partCount: shard.leaderboards.count) }
+    var meter: Growth { Growth(holdings: account.holdings, levelCount: shard.leaderboards.count) }
 
     func charge(since start: Growth, for operation: SubmissionOperation, in whole: Leaderboard) {
         guard account.holdings != start.holdings else { return }
         // The score may have set off a snapshot, which isn't the sender's.
         let holdings = account.holdings.subtracting(start.holdings).combined(with: whole.growthMax(by: operation), min)
-        charge(Growth(holdings: holdings, partCount: shard.leaderboards.count - start.partCount), in: whole)
+        charge(Growth(holdings: holdings, levelCount: shard.leaderboards.count - start.levelCount), in: whole)
     }
 
     func charge(_ growth: Growth, in whole: Leaderboard) {
         charge(growth.holdings)
-        guard growth.partCount > 0 else { return }
+        guard growth.levelCount > 0 else { return }
         account.ledger.add(
-            growth.partCount, to: values(of: whole, used: shard.partNumbers(of: whole).count), for: sender)
+            growth.levelCount, to: values(of: whole, used: shard.levelNumbers(of: whole).count), for: sender)
     }
 
     /// Unlike the plan, a share also limits longer metadata of existing entries.
     func growth(by operation: SubmissionOperation, in whole: Leaderboard) throws(Refusal) -> Growth {
         var holdings = shard.quotas.growth(by: operation, in: whole)
-        let parts = whole.parts(of: operation.attributes).compactMap { shard.number(of: $0, in: whole) }
+        let levels = whole.levels(of: operation.attributes).compactMap { shard.number(of: $0, in: whole) }
         var timed = operation
         timed.goesByTime = true
-        for leaderboard in [whole] + parts.map(shard.residentLeaderboard) where !operation.metadata.isEmpty {
+        for leaderboard in [whole] + levels.map(shard.residentLeaderboard) where !operation.metadata.isEmpty {
             guard let member = leaderboard.members.table.find(operation.user) else { continue }
             let boards: [Board]
             do { boards = try leaderboard.boardsTakingMetadata(from: timed, of: member) } catch { throw .score(error) }
@@ -80,15 +80,15 @@ struct StorageShare {
                 holdings.storedBytes += operation.metadata.count - (board.metadata[slot]?.count ?? 0)
             }
         }
-        return Growth(holdings: holdings, partCount: newParts(of: operation, in: whole).count)
+        return Growth(holdings: holdings, levelCount: newLevels(of: operation, in: whole).count)
     }
 
-    private func newParts(of operation: SubmissionOperation, in whole: Leaderboard) -> [LeaderboardPart] {
-        whole.parts(of: operation.attributes).filter { shard.number(of: $0, in: whole) == nil }
+    private func newLevels(of operation: SubmissionOperation, in whole: Leaderboard) -> [LevelKey] {
+        whole.levels(of: operation.attributes).filter { shard.number(of: $0, in: whole) == nil }
     }
 
     private func values(of whole: Leaderboard, used: Int) -> StoragePool {
-        StoragePool(id: UInt64(whole.number) << 2 | 2, limit: shard.settings.partCountMax, used: used, shareMin: 4)
+        StoragePool(id: UInt64(whole.number) << 2 | 2, limit: shard.settings.levelCountMax, used: used, shareMin: 4)
     }
 
     /// Throws unless the sender may take another place among a leaderboard's waiting runs.
@@ -162,10 +162,10 @@ struct StorageShare {
     /// Shards don't see each other's ledgers, so they divide a share: half by their leaderboards, half by their usage.
     private var planPools: (entries: StoragePool?, bytes: StoragePool?) {
         let (own, all) = (account.charged.combined(with: reserved, +), account.projectTotal.combined(with: reserved, +))
-        func part(_ own: Int, of all: Int) -> Double { own < all ? Double(max(own, 0)) / Double(max(all, 1)) : 1 }
+        func level(_ own: Int, of all: Int) -> Double { own < all ? Double(max(own, 0)) / Double(max(all, 1)) : 1 }
         func pool(_ id: UInt64, _ limit: Int?, _ count: Int, of used: Int, shareMin: Int) -> StoragePool? {
             guard let limit else { return nil }
-            let weight = (part(own.leaderboards, of: all.leaderboards) + part(count, of: used)) / 2
+            let weight = (level(own.leaderboards, of: all.leaderboards) + level(count, of: used)) / 2
             var pool = StoragePool(id: id, limit: limit, used: used, weight: weight, shareMin: shareMin)
             pool.hasReserve = account.allowance.isCapped
             return pool

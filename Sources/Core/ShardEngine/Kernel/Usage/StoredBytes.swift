@@ -29,7 +29,7 @@ enum StoredBytes {
     static func ofEntry(columns: Int, dimensions: Int) -> Int { 32 + 8 * (columns - 1) + 4 * dimensions }
 }
 
-/// The seasons of a leaderboard or part, without those of its draft. They take memory even if they have no entries.
+/// The seasons of a leaderboard or level, without those of its draft. They take memory even if they have no entries.
 struct SeasonCounts {
     var all = 0
     var open = 0

@@ -9,7 +9,7 @@ extension Shard {
     func replayScores(_ first: OperationTag, from reader: inout ByteReader, _ load: Load) throws {
         let number = UInt32(truncatingIfNeeded: try reader.readVarint())
         try require(number, load)
-        var runs = [LoggedRun(of: residentLeaderboard(number))]
+        var runs = [LoggedEntries(of: residentLeaderboard(number))]
         var members = ByteWriter(capacity: 1 << 11)
         var (tag, index) = (first, 0)
         while true {
@@ -22,9 +22,10 @@ extension Shard {
             let number = UInt32(truncatingIfNeeded: try ahead.readVarint())
             index = runs.indices.first { runs[$0].number == number } ?? runs.count
             if index == runs.count {
-                guard index < LoggedRun.openCountMax, case .resident(let set)? = leaderboards[number], set.draft == nil
+                guard index < LoggedEntries.openCountMax, case .resident(let set)? = leaderboards[number],
+                    set.draft == nil
                 else { break }
-                runs.append(LoggedRun(of: set))
+                runs.append(LoggedEntries(of: set))
             }
             (tag, reader) = (next, ahead)
         }
@@ -32,7 +33,7 @@ extension Shard {
     }
 
     /// Leaves the run empty.
-    private func replay(_ run: inout LoggedRun, _ members: borrowing ByteWriter) throws {
+    private func replay(_ run: inout LoggedEntries, _ members: borrowing ByteWriter) throws {
         guard run.set.isPlain else { throw ReplayError.outcomeDiffers("entry of a leaderboard that is no plain set") }
         for start in stride(from: 0, to: run.entries.count, by: Self.entryRunCountMax) {
             let indices = start..<min(start + Self.entryRunCountMax, run.entries.count)
@@ -42,7 +43,8 @@ extension Shard {
         run.ranks.removeAll(keepingCapacity: true)
     }
 
-    private func replay(_ indices: Range<Int>, of run: borrowing LoggedRun, in bytes: UnsafeRawBufferPointer) throws {
+    private func replay(_ indices: Range<Int>, of run: borrowing LoggedEntries, in bytes: UnsafeRawBufferPointer) throws
+    {
         let (set, entries, ranks) = (run.set, run.entries, run.ranks)
         try withUnsafeTemporaryAllocation(of: UInt32.self, capacity: Self.entryRunCountMax) { slots in
             entries.withUnsafeBufferPointer {
@@ -69,7 +71,7 @@ extension Shard {
 }
 
 /// Logged scores of one set that haven't been replayed yet. Their members are in a buffer that all runs share.
-private struct LoggedRun {
+private struct LoggedEntries {
     /// How many sets have their runs collected at a time.
     static let openCountMax = 16
 

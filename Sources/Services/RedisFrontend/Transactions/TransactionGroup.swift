@@ -9,7 +9,7 @@ internal import Tenancy
 ///
 /// Transactions that follow each other in a pipeline run as one, and so share a sync. A connection reuses one object,
 /// and accesses it only while no shard does, which makes it Sendable.
-final class TransactionRun: JointWork, Deliverable, @unchecked Sendable {
+final class TransactionGroup: JointWork, Deliverable, @unchecked Sendable {
     private let service: any SortedSetService
     private let batch: CommandBatch
     private let eventLoop: any EventLoop

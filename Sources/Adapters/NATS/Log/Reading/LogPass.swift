@@ -7,7 +7,7 @@ internal import StoragePorts
 ///
 /// Every reply may be short, outdated or wrong. Verified records are returned; for the rest the next replica is asked.
 /// If replicas are behind, the run waits. If no replica has a record as it was written, the run fails.
-struct LogRun {
+struct LogPass {
     enum End: Hashable {
         /// Ends with the record at this sequence, which is known to be committed.
         case through(UInt64)

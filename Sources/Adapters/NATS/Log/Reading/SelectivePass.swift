@@ -8,7 +8,7 @@ internal import Synchronization
 ///
 /// Invariant: `next` passes a sequence only after a replica that has reached it has named the heads of all selected
 /// shards, and each shard's hash chain was read up to its head.
-struct SelectiveRun {
+struct SelectivePass {
     private let log: StreamLog
     private let selection: ShardSelection
     private let take: @Sendable (LogProgress) async -> Void
@@ -67,7 +67,7 @@ struct SelectiveRun {
     /// While all shards are selected, plain batches take fewer requests.
     private mutating func readEverything() async throws(ReadError) {
         (tails, polledAt) = ([:], nil)
-        var run = LogRun(reader, .everything, from: LogPosition(next), .never, following: nil)
+        var run = LogPass(reader, .everything, from: LogPosition(next), .never, following: nil)
         while selection.shards == nil, let entries = try await run.nextBatch() {
             let readAt = ContinuousClock.now
             next = run.next

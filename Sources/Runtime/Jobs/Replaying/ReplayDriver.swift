@@ -8,7 +8,7 @@ import ShardModel
 ///
 /// The shard has the draft's state and says what it needs. The stored replay has the request, and a copy of that state
 /// for display. So any step can be repeated after a crash.
-struct ReplayRun {
+struct ReplayDriver {
     /// Somebody else has changed the replay.
     struct Overtaken: Error {}
     /// The replay can't go on.

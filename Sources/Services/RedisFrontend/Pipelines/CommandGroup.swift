@@ -12,7 +12,7 @@ internal import Telemetry
 ///
 /// A connection has one run at a time and reuses one object for all of them: with a single command per run, allocations
 /// would be a significant part of its cost.
-final class CommandRun: Deliverable, @unchecked Sendable {
+final class CommandGroup: Deliverable, @unchecked Sendable {
     private var project = ""
     private var version = ProtocolVersion.v2
     private var ageMax: Duration?

@@ -20,7 +20,7 @@ enum ScriptStop: Error {
 }
 
 /// One run of a script. It checks the script's commands, and answers those that need no data.
-struct ScriptRun {
+struct ScriptExecution {
     /// Runs a command on keys and writes its reply, or returns why the script must stop.
     typealias Perform = (PreparedCommand, inout ReplyWriter) -> ScriptStop?
 

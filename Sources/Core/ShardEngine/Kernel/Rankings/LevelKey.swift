@@ -6,7 +6,7 @@ import ShardModel
 /// A player's best run with one car is independent of the other cars, so each value has its own entries. They are in a
 /// leaderboard of their own in the same shard, with the same columns and windows. The first run with the value creates
 /// it. Clients can't access it by name: its id contains a character that isn't allowed in ids.
-struct LeaderboardPart: Hashable {
+struct LevelKey: Hashable {
     private static let separator: Character = "\u{1}"
     /// Maximum number of values of a dimension of runs.
     static let countMax = 10_000
@@ -22,21 +22,22 @@ struct LeaderboardPart: Hashable {
 }
 
 extension LeaderboardDefinition {
-    /// The definition of a part: the same rankings without dimensions.
-    func definitionOfPart(version: UInt32) -> LeaderboardDefinition {
-        var part = LeaderboardDefinition(columns: columns, tie: tie, windows: windows, expiry: expiry, version: version)
-        part.clockOffsetMilliseconds = clockOffsetMilliseconds
-        return part
+    /// The definition of a level: the same rankings without dimensions.
+    func definitionOfLevel(version: UInt32) -> LeaderboardDefinition {
+        var level = LeaderboardDefinition(
+            columns: columns, tie: tie, windows: windows, expiry: expiry, version: version)
+        level.clockOffsetMilliseconds = clockOffsetMilliseconds
+        return level
     }
 }
 
 extension Leaderboard {
     /// Whether it ranks the scores of another leaderboard by other rules.
-    var isLegacyDraft: Bool { kind.isPart && key.id.hasSuffix(LeaderboardKey.draftEnding) }
+    var isLegacyDraft: Bool { kind.isLevel && key.id.hasSuffix(LeaderboardKey.draftEnding) }
 
-    /// The level that a part ranks.
+    /// The dimension and value that a level ranks.
     var rankedLevel: FeedEvent.Dimension? {
         let path = key.id.utf8.split(separator: 1, maxSplits: 2).map { String(decoding: $0, as: UTF8.self) }
-        return kind.isPart && path.count == 3 ? FeedEvent.Dimension(name: path[1], value: path[2]) : nil
+        return kind.isLevel && path.count == 3 ? FeedEvent.Dimension(name: path[1], value: path[2]) : nil
     }
 }

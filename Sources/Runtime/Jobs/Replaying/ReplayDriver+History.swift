@@ -4,7 +4,7 @@ import Leaderboards
 import NodeCalls
 import ShardModel
 
-extension ReplayRun {
+extension ReplayDriver {
     /// How many events a shard takes in one step.
     private static let stepEventCountMax = 500
     /// A mark that hasn't reached the history by then is presumed lost.

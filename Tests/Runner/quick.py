@@ -77,7 +77,7 @@ def plan_for_module(module: str) -> Plan:
 
 
 def plan_for_test(test: str) -> Plan:
-    name = re.split(r"\W", re.sub(r"^(APITests|SDKTests|RunnerTests|LaureldTests)\.", "", test))[0]
+    name = re.split(r"\W", re.sub(r"^(APITests|SDKTests|RunnerTests|EngineTests|LaureldTests)\.", "", test))[0]
     if files := python_file(name):
         return Plan(files=files)
     return Plan([folder.name for folder in sorted(ROOT.glob("Tests/*Tests")) if f"struct {name} {{" in swift_sources(folder)])

@@ -12,7 +12,7 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
-PYTHON_FOLDERS = {"APITests": "Tests/API", "SDKTests": "Tests/SDKs", "RunnerTests": "Tests/Runner"}
+PYTHON_FOLDERS = {"APITests": "Tests/API", "SDKTests": "Tests/SDKs", "RunnerTests": "Tests/Runner", "EngineTests": "Tests/Engine"}
 PYTHON_PATH = [".build-clients/python", "Tests/Harness", "Tests/SDKs", "Tests/LaureldTests/Dashboard", "cluster"]
 # Swift Testing appends it to a test's name in events, and in the listing if another target has the same name.
 SOURCE_LOCATION = re.compile(r"/[^/\n]+\.swift:\d+:\d+$", re.MULTILINE)

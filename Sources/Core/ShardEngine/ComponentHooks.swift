@@ -69,7 +69,7 @@ extension Components: EntryHooks {
 }
 
 extension Components: LeaderboardHooks {
-    static func didMove(_ leaderboard: Leaderboard) {
+    static func dropDerived(of leaderboard: Leaderboard) {
         leaderboard.draft?.abandonFill()
         leaderboard.awake?.allTime.dropOverlay()
         leaderboard.awake?.members.dropRunCheck()

@@ -45,7 +45,7 @@ final class BannedUsers {
 extension Leaderboard {
     /// Hides those whom the project has banned while the leaderboard was on disk, and shows those it has pardoned.
     func followBans() {
-        if isPlainSet { return Components.didMove(self) }
+        if isPlainSet { return dropDerived() }
         let banned = account?.states.banned
         for member in members.marks.keys.sorted() {
             members.table.withName(of: member) { name in

@@ -3,8 +3,8 @@ import ShardModel
 
 /// What the kernel reports and asks about a whole leaderboard or level. Like `EntryHooks`, they log nothing.
 protocol LeaderboardHooks {
-    /// It has joined a shard or got another key, so what was derived from either is outdated.
-    static func didMove(_ leaderboard: Leaderboard)
+    /// See `Leaderboard.dropDerived`.
+    static func dropDerived(of leaderboard: Leaderboard)
     /// See `Leaderboard.recheck`.
     static func recheck(_ leaderboard: Leaderboard)
     /// - Parameter key: for a removal, the prefix of the keys

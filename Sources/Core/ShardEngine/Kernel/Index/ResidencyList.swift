@@ -101,7 +101,7 @@ extension Leaderboard {
         self.account = account
         // The numbers were those of another shard.
         awake?.members.levels = nil
-        Components.didMove(self)
+        dropDerived()
         share(account.shared(form))
         enlist()
     }

@@ -176,7 +176,7 @@ final class Leaderboard {
     /// Takes the place of another leaderboard, with its name.
     func rename(to key: LeaderboardKey, createdAt: Timestamp) {
         members.size.storedBytes += StoredBytes.ofLeaderboard(key) - StoredBytes.ofLeaderboard(self.key)
-        Components.didMove(self)
+        dropDerived()
         self.key = key
         self.createdAt = createdAt
         kind = KeyKind(key, form.definition)
@@ -198,6 +198,9 @@ final class Leaderboard {
     /// Has timed work look again at whatever waits for a place or a prize. Call this when entries may have moved up or
     /// gone, or a hold has ended.
     func recheck() { Components.recheck(self) }
+
+    /// Has components forget what they have derived from its key, its shard or its project.
+    func dropDerived() { Components.dropDerived(of: self) }
 
     // MARK: Seasons
 

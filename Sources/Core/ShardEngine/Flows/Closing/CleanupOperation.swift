@@ -1,6 +1,6 @@
 import ShardModel
 
-/// Operation 83, one step of a cleanup (`Shard+Cleanup.swift`).
+/// Operation 83, one step of a cleanup (`SeasonCleanup`).
 struct CleanupOperation: SimpleOperation, FieldCoded {
     var tag: OperationTag { .cleanUp }
     let leaderboard: UInt32

@@ -33,7 +33,7 @@ final class Members {
     var hasDays = false
     /// No member with an earlier day waits to be forgotten. Reset to 0 when a member leaves or changes. Not stored.
     var firstDepartureDay: UInt16 = 0
-    /// The slot at which a cleanup continues (`Shard+Cleanup.swift`). Not stored.
+    /// The slot at which a cleanup continues (`Leaderboard+Cleanup.swift`). Not stored.
     var nextToCleanUp: UInt32 = 0
     /// Stored here, so that a folded leaderboard pays nothing for them.
     var notes = Notes()

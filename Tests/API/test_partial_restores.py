@@ -266,6 +266,17 @@ class Leaderboards(BoardTest):
         self.assertIn("pays no more rewards", self.restore())
         self.assertEqual([self.claim("ann"), self.claim("bob")], ["no_reward"] * 2)
 
+    def test_striking_a_paid_winner_leaves_the_others_their_prizes(self) -> None:
+        for board, honest in (("struck-out", {}), ("struck-down", {"eve": 1})):
+            self.start(board, DAILY, ann=3, **honest)
+            self.play(eve=9)
+            self.next_day()
+            self.back_up()
+            self.assertEqual(self.claim("eve"), "gold")
+            self.strike("eve", 9)
+            self.assertNotIn("pays no more rewards", self.restore("--replace"))
+            self.assertEqual([self.claim("ann"), self.claim("eve")], ["gold", "already_claimed"])
+
     def test_nobody_inherits_a_prize_that_was_paid(self) -> None:
         self.start("overtaken", DAILY, ann=3)
         self.back_up()

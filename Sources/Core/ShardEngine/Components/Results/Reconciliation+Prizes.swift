@@ -105,11 +105,20 @@ extension Reconciliation {
     {
         guard let winners = shard.results.winners(of: scope, inSeasonAt: index, of: whole, at: shard.time)
         else { return false }
-        // A moderator has freed their places.
+        // A moderator has freed their places, by a ban or a strike.
         let banned = Set((copy.commitments.bannedNames ?? []) + projectBans)
         return players.allSatisfy { user in
-            guard let place = winners.place(of: user), let claim = place.claim else { return banned.contains(user) }
-            return place.rank <= claim.rank
+            guard let place = winners.place(of: user), let claim = place.claim else {
+                return banned.contains(user) || hasStrike(user, inSeasonAt: index)
+            }
+            return place.rank <= claim.rank || hasStrike(user, inSeasonAt: index)
+        }
+    }
+
+    private func hasStrike(_ user: [UInt8], inSeasonAt index: Int) -> Bool {
+        let slot = whole.seasons[index]
+        return whole.strikes(of: user).contains {
+            whole.showsAllTime(slot.window) ? $0.score.at < slot.closesAt : slot.season.contains($0.score.at)
         }
     }
 }

@@ -2163,7 +2163,7 @@ components:
         started_at: {type: string, format: date-time}
         kept_until: {type: string, format: date-time}
         rules: {$ref: "#/components/schemas/Definition", description: "The definition of the inactive ranking, which players don't see."}
-        also_changes: {type: array, items: {enum: [title, format, unit, dimensions, max_attachment_bytes, rewards, hold_claims, tournament, groups, standings, runs, expire]}, description: What the next adopt or undo changes besides rankings.}
+        also_changes: {type: array, items: {enum: [title, format, unit, dimensions, max_attachment_bytes, builds, rewards, hold_claims, tournament, groups, standings, runs, expire]}, description: What the next adopt or undo changes besides rankings.}
         rule_warnings: {type: array, items: {type: string}, description: The review rules that the next adopt or undo would invert or disable.}
         comparison: {$ref: "#/components/schemas/Comparison", description: "Available once the replay is ready. It compares the first window's current season, or else all-time."}
     RankChanges:

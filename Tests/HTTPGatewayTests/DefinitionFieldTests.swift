@@ -63,7 +63,7 @@ struct DefinitionFieldTests {
         #expect(try LeaderboardDefinition.decode(full.encoded) == full)
         #expect(plain.merging(full, since: plain) == full)
         let others = DefinitionField.allCases.filter { !$0.decidesRankings }.map(\.rawValue)
-        #expect(Set(plain.otherFieldsChanged(by: full)) == Set(others + ["format"]))
+        #expect(Set(plain.otherFieldsChanged(by: full)) == Set(others + ["builds", "format"]))
     }
 
     @Test("OpenAPI describes the same fields")

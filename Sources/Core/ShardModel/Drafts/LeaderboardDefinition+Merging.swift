@@ -30,6 +30,9 @@ extension LeaderboardDefinition {
     /// The API's names of the fields that differ without showing in a comparison of rankings.
     package func otherFieldsChanged(by new: LeaderboardDefinition) -> [String] {
         DefinitionField.allCases.flatMap { field -> [String] in
+            if field == .builds {
+                return contest.builds.isRequired == new.contest.builds.isRequired ? [] : [field.rawValue]
+            }
             guard field == .columns else {
                 return field.decidesRankings || field.properties.allSatisfy { $0.isEqual(self, new) }
                     ? [] : [field.rawValue]

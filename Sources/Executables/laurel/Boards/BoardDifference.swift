@@ -40,8 +40,10 @@ struct BoardDifference {
             dimension[field: "of"] == .string("run") ? dimension.without(["values"]) : dimension["name"] ?? dimension
         }
         compare("dimensions", .array(old.map(shape)), .array(new.map(shape)), isPossible: false)
-        for (old, new) in zip(old, new) {
-            compare("\((new["name"] ?? new).cell).values", old[field: "values"], new[field: "values"], isPossible: true)
+        for dimension in new {
+            let name = dimension["name"] ?? dimension
+            guard let before = old.first(where: { $0["name"] ?? $0 == name }) else { continue }
+            compare("\(name.cell).values", before[field: "values"], dimension[field: "values"], isPossible: true)
         }
     }
 
@@ -53,7 +55,9 @@ struct BoardDifference {
 
     private mutating func compare(_ name: String, _ old: JSONValue, _ new: JSONValue, isPossible: Bool) {
         guard old != new else { return }
-        lines.append(Line(text: "\(name): \(old.cell) → \(new.cell)", isPossible: isPossible))
+        // Cells have neither quotes nor brackets.
+        let change = old.cell == new.cell ? "\(old) → \(new)" : "\(old.cell) → \(new.cell)"
+        lines.append(Line(text: "\(name): \(change)", isPossible: isPossible))
     }
 
     private mutating func columns(_ old: [JSONValue], _ new: [JSONValue]) {
@@ -72,6 +76,10 @@ struct BoardDifference {
     }
 
     private mutating func windows(_ old: [JSONValue], _ new: [JSONValue]) {
+        let (oldNames, newNames) = (old.map(\.[field: "name"]), new.map(\.[field: "name"]))
+        compare(
+            "order of windows", .array(oldNames.filter(newNames.contains)), .array(newNames.filter(oldNames.contains)),
+            isPossible: true)
         for window in old where !new.contains(where: { $0[field: "name"] == window[field: "name"] }) {
             lines.append(Line(text: "window \(window[cell: "name"]): removed", isPossible: true))
         }

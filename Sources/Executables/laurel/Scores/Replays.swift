@@ -29,18 +29,16 @@ struct Replays: AsyncParsableCommand {
             let client = try options.project.client()
             let started = try await client.send(.post, Replays.path(id), body: body, expecting: "id")
             Replays.show(try await options.wait(for: "ready", of: started, client))
-            reportChanges(from: try await client.send(.get, "leaderboards/\(escaped(id))"), to: started[field: "rules"])
+            reportChanges(
+                started[texts: "also_changes"], from: try await client.send(.get, "leaderboards/\(escaped(id))"),
+                to: started[field: "rules"])
         }
 
         /// An outdated file can change prizes without moving anybody.
-        private func reportChanges(from old: JSONValue, to new: JSONValue) {
-            for name in [
-                "rewards", "hold_claims", "tournament", "groups", "expire", "dimensions", "max_attachment_bytes",
-                "standings", "runs",
-            ]
-            where old[field: name] != new[field: name] {
-                let change = "\(name) from \(old[field: name]) to \(new[field: name])"
-                Output.remark("Adopting also changes \(Output.printable(change)).\n")
+        private func reportChanges(_ names: [String], from old: JSONValue, to new: JSONValue) {
+            for name in names {
+                let values = old[name] == new[name] ? "" : " from \(old[field: name]) to \(new[field: name])"
+                Output.remark("Adopting also changes \(Output.printable(name + values)).\n")
             }
         }
     }

@@ -1,0 +1,51 @@
+"""What `laurel boards` and `laurel replays` make of a file of definitions."""
+
+import json
+import os
+import subprocess
+
+from laureld import PROGRAMS
+from restartable import BoardTest
+from waiting import PATIENCE
+
+DAY, WEEK = {"name": "day", "every": "day"}, {"name": "week", "every": "week"}
+
+
+class DefinitionsFile(BoardTest):
+    def start(self, board, **definition):
+        self.board = board
+        self.create(board, now="2031-03-03T12:00:00Z", **definition)
+
+    def laurel(self, *words, **definition):
+        """Returns the command's lines for a file with this definition."""
+        environment = {**os.environ, "LAUREL_HTTP": f"http://127.0.0.1:{self.node.port}", "LAUREL_KEY": self.node.key}
+        file = {"leaderboards": [{"id": self.board, "columns": self.do("GET")["columns"], **definition}]}
+        done = subprocess.run(
+            [PROGRAMS / "laurel", *words, "-"], input=json.dumps(file), env=environment, capture_output=True, text=True, check=False,
+            timeout=PATIENCE)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        return [line.strip() for line in (done.stdout + done.stderr).splitlines() if line and not line.startswith("Not in the file")]
+
+    def differences(self, **definition):
+        return self.laurel("boards", "diff", **definition)[1:]
+
+    def test_the_order_of_windows_is_applied(self):
+        self.start("order", windows=[DAY, WEEK])
+        self.assertEqual(self.differences(windows=[WEEK, DAY]), ["order of windows: day week → week day"])
+        self.laurel("boards", "apply", windows=[WEEK, DAY])
+        self.assertEqual([window["name"] for window in self.do("GET")["windows"]], ["week", "day"])
+
+    def test_values_are_compared_within_their_dimension(self):
+        clan, land = {"name": "clan", "values": ["red"]}, {"name": "land", "values": ["no"]}
+        self.start("swapped", dimensions=[clan, land])
+        self.assertEqual(self.differences(dimensions=[land, clan]), ["! dimensions: clan land → land clan"])
+
+    def test_the_sides_of_a_difference_differ(self):
+        self.start("quoted", dimensions=[{"name": "clan", "values": ["a b"]}])
+        self.assertEqual(self.differences(dimensions=[{"name": "clan", "values": ["a", "b"]}]), ['clan.values: ["a b"] → ["a","b"]'])
+
+    def test_a_replay_names_what_its_comparison_does_not_show(self):
+        self.start("replayed")
+        self.play(ann=1)
+        said = self.laurel("replays", "start", self.board, title="Cup", builds={"required": True})
+        self.assertEqual([line.split()[3] for line in said if line.startswith("Adopting also changes")], ["title", "builds"])

@@ -49,3 +49,21 @@ class DefinitionsFile(BoardTest):
         self.play(ann=1)
         said = self.laurel("replays", "start", self.board, title="Cup", builds={"required": True})
         self.assertEqual([line.split()[3] for line in said if line.startswith("Adopting also changes")], ["title", "builds"])
+
+    def test_a_new_window_takes_no_prize_tournament_or_seed(self):
+        for board, rules in {"prize": {"rewards": [{"name": "gold", "rank": 1}]}, "cup": {"tournament": {"attempts": 3}},
+                             "seed": {"runs": {"seed": "season"}}}.items():
+            self.start(board, windows=[WEEK], **rules)
+            self.assertEqual(self.differences(windows=[DAY, WEEK], **rules), ["window day: new"])
+
+    def test_a_new_reward_joins_those_without_a_window(self):
+        gold, silver = {"name": "gold", "rank": 1}, {"name": "silver", "rank": 2}
+        self.start("joined", windows=[DAY, WEEK], rewards=[gold | {"window": "day"}, gold | {"window": "week"}])
+        said = self.laurel("boards", "apply", windows=[DAY, WEEK], rewards=[gold | {"window": "day"}, gold, silver])
+        self.assertEqual([reward["window"] for reward in self.do("GET")["rewards"]], ["day", "week", "week"])
+        self.assertEqual([line for line in said if line.startswith("This")], ["This changes who wins what in the running season of week."])
+
+    def test_moving_a_seed_is_spelled_out(self):
+        self.start("moved", windows=[DAY, WEEK], runs={"seed": "season"})
+        self.assertEqual(self.differences(windows=[DAY, WEEK], runs={"seed": "season", "window": "week"})[-1],
+                         "This changes the running season's seed, and revokes the tickets in play.")

@@ -12,6 +12,8 @@ struct BoardDifference {
     private(set) var lines: [Line] = []
     /// Only the node can tell whether an event can still be moved.
     private(set) var movesEvent = false
+    /// What the change does to running seasons, as sentences.
+    private(set) var consequences: [String] = []
 
     /// - Parameters:
     ///   - old: as the node writes it, with all members
@@ -33,6 +35,25 @@ struct BoardDifference {
             default: compare(name, old[field: name], new[field: name], isPossible: field != .tie)
             }
         }
+        notePrizes(old, new)
+        noteTickets(old[field: "runs"], new[field: "runs"])
+    }
+
+    private mutating func notePrizes(_ old: JSONValue, _ new: JSONValue) {
+        for window in old[list: "windows"].map(\.[field: "name"]) {
+            let rewards = [old, new].map { $0[list: "rewards"].filter { $0["window"] == window } }
+            let dependsOnStandings = rewards[1].contains { $0[flag: "standings"] }
+            guard rewards[0] != rewards[1] || dependsOnStandings && old["standings"] != new["standings"] else {
+                continue
+            }
+            consequences.append("This changes who wins what in the running season of \(window.cell).")
+        }
+    }
+
+    private mutating func noteTickets(_ old: JSONValue, _ new: JSONValue) {
+        guard old != .null, old["seed"] != new["seed"] || old["window"] != new["window"] else { return }
+        let seed = old[text: "seed"] == "season" ? "changes the running season's seed, and " : ""
+        consequences.append("This \(seed)revokes the tickets in play.")
     }
 
     private mutating func dimensions(_ old: [JSONValue], _ new: [JSONValue]) {

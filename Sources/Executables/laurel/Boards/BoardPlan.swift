@@ -20,6 +20,7 @@ struct BoardPlan {
 
         var changesDefinition: Bool { difference?.lines.isEmpty == false }
         var movesEvent: Bool { difference?.movesEvent ?? false }
+        var consequences: [String] { difference?.consequences ?? [] }
 
         private var difference: BoardDifference? {
             current.map { BoardDifference(from: $0.definition, to: definition) }
@@ -35,8 +36,9 @@ struct BoardPlan {
         let current = Dictionary(uniqueKeysWithValues: try await client.boards().map { ($0[cell: "id"], $0) })
         for board in file.boards {
             do {
+                let body = current[board.id].map(board.definition.keepingWindows) ?? board.definition
                 let wanted = try await client.send(
-                    .post, "leaderboards", query: [("dry_run", "true")], body: board.definition, expecting: "version")
+                    .post, "leaderboards", query: [("dry_run", "true")], body: body, expecting: "version")
                 for warning in wanted[list: "warnings"] {
                     Output.complain(Output.printable("warning: \(board.id): \(warning[cell: "message"])"))
                 }
@@ -62,6 +64,7 @@ struct BoardPlan {
         for step in steps {
             lines.append(step.current == nil ? "\(step.id): new" : "\(step.id):")
             lines += step.lines.map { "  \($0.isPossible ? " " : "!") \($0.text)" }
+            lines += step.consequences.map { "    \($0)" }
         }
         if isEmpty { lines.append("Nothing differs.") }
         if !others.isEmpty { lines.append("Not in the file, and left alone: \(others.joined(separator: ", "))") }

@@ -27,10 +27,12 @@ struct Replays: AsyncParsableCommand {
             if let until { body = body.setting("until", to: .string(until)) }
             if closedResults { body = body.setting("closed_results", to: .boolean(true)) }
             let client = try options.project.client()
-            let started = try await client.send(.post, Replays.path(id), body: body, expecting: "id")
+            let current = try await client.send(.get, "leaderboards/\(escaped(id))")
+            let started = try await client.send(
+                .post, Replays.path(id), body: body.keepingWindows(of: current), expecting: "id")
             Replays.show(try await options.wait(for: "ready", of: started, client))
             reportChanges(
-                started[texts: "also_changes"], from: try await client.send(.get, "leaderboards/\(escaped(id))"),
+                started[texts: "also_changes"], from: current,
                 to: started[field: "rules"])
         }
 

@@ -21,7 +21,7 @@ EXPORT = "/admin/v1/projects/game/export"
 # Each component of a shard, and each table with a project's rows, has record types or a reason to have none.
 EXPORTED = {
     "RedisValues": "redis", "Adoptions": "adoption set_ban", "Bans": "ban", "Tournaments Strikes": "player", "Groups": "group",
-    "Results Claims KeptPlaces": "result place", "Reviews history_reviews": "review",
+    "Results Claims KeptPlaces Terms": "result place", "Reviews history_reviews": "review",
     "Attachments Drafts DimensionValues LargeSnapshots OverallStandings": "entry",
     "Profiles": "profile", "PlayerAccounts": "link block", "Trash history_rules": "leaderboard", "api_keys": "key",
     "Follows": "following", "Circles": "circle", "Levels": "level", "VerifiedRuns": "run",

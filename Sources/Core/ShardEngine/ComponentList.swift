@@ -3,7 +3,7 @@ import ShardModel
 /// The one place that knows all components. The kernel sees only what `ComponentList` and its hooks declare.
 enum Components: ComponentList {
     /// An erasure keeps a player's places in results before it removes their reviews. A transaction refuses a level clear
-    /// before that drops a draft.
+    /// before that drops a draft. Terms go after a closing has copied them.
     static let all: [any ShardComponent.Type] = [
         RedisValues.self, CrossShardTransactions.self, IdempotencyKeys.self, Uploads.self, Adoptions.self, Bans.self,
         Levels.self, Tournaments.self, Strikes.self, OverallStandings.self, KeptPlaces.self, Results.self, Claims.self,
@@ -12,6 +12,7 @@ enum Components: ComponentList {
         Attachments.self, AtomicSubmissions.self, Drafts.self, Exports.self, Profiles.self, PlayerAccounts.self,
         Tombstones.self, ErasureLog.self, Trash.self, DimensionValues.self, ErasureFences.self, LargeSnapshots.self,
         Follows.self, Circles.self, Inboxes.self, VerifiedRuns.self, RunTickets.self,
+        Terms.self,
     ]
 
     static func timedWork(of kind: KeyKind) -> [any TimedWork.Type] {

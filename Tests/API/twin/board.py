@@ -36,6 +36,7 @@ class Board:
         self.has_cars = has_cars(definition)
         self.cars: set[str] = set()
         self.levels = Levels()
+        self.former_terms: list[tuple[datetime, Document, set[str]]] = []
         self.is_announcing = False
         """A season has just settled, and its levels may have yet to."""
         self.stand_ins: list[str] = []
@@ -80,7 +81,26 @@ class Board:
 
     def rules(self, season: Season) -> Document:
         """The definition that applies to a season."""
-        return season.definition or self.definition
+        return season.definition or self.terms(season)[0]
+
+    def terms(self, season: Season) -> tuple[Document, set[str]]:
+        """The definition and the retired levels at the end of a season."""
+        duration = self.windows[season.window].duration if season.window in self.windows else None
+        end = min(season.end, season.start + duration) if duration else season.end
+        for replaced_at, definition, retired in [] if season.is_backfill else self.former_terms:
+            if end <= replaced_at:
+                return definition, retired
+        return self.definition, self.levels.retired()
+
+    def before_change(self, now: datetime) -> None:
+        """Of the definition or of a level."""
+        self.former_terms.append((now, dict(self.definition), self.levels.retired()))
+        self.seen["terms changed while a season waited"] += bool(self.waiting_seasons(now))
+
+    def waiting_seasons(self, now: datetime) -> list[Season]:
+        """Those that have ended, and haven't closed."""
+        return [season for season in self.seasons() if not (season.is_sealed or season.is_backfill)
+                and min(season.end, self.windows[season.window].closing(season)) <= now]
 
     def rewards(self, season: Season) -> list[Document]:
         return [reward for reward in self.rules(season)["rewards"] if reward["window"] == season.window]

@@ -29,12 +29,12 @@ def pass_time(board: Board, now: datetime) -> None:
 
 
 def close(board: Board, season: Season, now: datetime) -> None:
-    season.definition, season.review_count = dict(board.definition), board.moderation.count
-    season.retired = board.levels.retired()
+    definition, season.retired = board.terms(season)
+    season.definition, season.review_count = dict(definition), board.moderation.count
     board.journal.add_closing(season.query, board.rows(season.table), is_backfill=season.is_backfill)
     if board.settles(season):
         payout = Payout(board, season, now)
-        season.hold = board.definition.get("hold_claims") or ("runs" if payout.withheld else None)
+        season.hold = definition.get("hold_claims") or ("runs" if payout.withheld else None)
         if not payout.must_wait():
             payout.settle("closing")
 

@@ -48,6 +48,7 @@ class ContestSteps(ModerationSteps):
         patch = changeable_rules(self.chance, self.board.definition, self.features)
         if self.name in self.replays and "builds" in self.replays[self.name].body:
             del patch["builds"]
+        self.board.before_change(self.now)
         self.check("PATCH", lambda: self.board.definition.update(patch), patch)
         if (tournament := self.board.tournament) and "leagues" in tournament.rules:
             leagues = {"names": ["wood", "tin", "iron", "silver", "gold"], "promote": 1 + self.count % 2, "demote": self.count % 3,

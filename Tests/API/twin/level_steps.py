@@ -62,6 +62,7 @@ class LevelSteps(ScoreSteps):
     def set_level(self) -> None:
         chance, levels = self.chance, self.board.levels
         car = chance.choice(LEVELS + sorted(levels.retired()) * 3)
+        self.board.before_change(self.now)
         if car in levels.settings and chance.random() < 0.3:
             del levels.settings[car]
             self.check(f"DELETE /levels/{car}", dict)

@@ -84,7 +84,7 @@ class RunBoard(Board):
 
     def depth(self, season: Season | None, car: str | None) -> float:
         """The last rank that needs a verdict."""
-        made, top = self.definition, self.verification["top"]
+        made, top = self.rules(season) if season and not season.is_sealed else self.definition, self.verification["top"]
         if (top == "all" or not self.keeps_best() or made["groups"] or made.get("standings") or self.tournament
                 or any(reward.keys() & {"percent", "min_score"} for reward in made["rewards"])):
             return math.inf

@@ -30,11 +30,11 @@ class Season:
     """Until when it waits for its runs."""
     is_backfill: bool = False
     definition: Document | None = None
-    """The leaderboard's, when the season was sealed."""
+    """The leaderboard's at the season's end. None until it is sealed."""
     review_count: int = 0
     """The leaderboard's, when the season was sealed."""
     retired: set[str] = field(default_factory=set)
-    """The levels that were retired when the season was sealed."""
+    """The levels that were retired at its end. Set when it is sealed."""
     hold: str | None = None
     settled_by: str | None = None
     unannounced: list[Document] = field(default_factory=list)

@@ -14,7 +14,9 @@ class Standings:
     def __init__(self, board: Board, season: Season | None) -> None:
         self.board, self.table = board, season.table if season else board.all_time
         self.rule, self.retired = board.definition.get("standings"), board.levels.retired()
-        if season and season.definition and season.definition.get("standings"):
+        if season and season.seals_at and not season.is_sealed and board.rules(season).get("standings"):
+            self.rule, self.retired = board.rules(season)["standings"], board.terms(season)[1]
+        elif season and season.definition and season.definition.get("standings"):
             self.rule, self.retired = season.definition["standings"], season.retired
         self.placed = set(board.places(season)) if season else self.table.entries.keys() - board.moderation.hidden()
 

@@ -21,7 +21,7 @@ extension Adoptions: ShardComponent {
         case .purge(let project):
             if shard.usage[project]?.adoptions.isEmpty == false { carryOut(.purge(project: project), into: &record) }
         case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .erasure, .selfErasure,
-            .closing, .rewrite, .levelClear:
+            .closing, .rewrite, .retirement, .levelClear:
             break
         }
     }

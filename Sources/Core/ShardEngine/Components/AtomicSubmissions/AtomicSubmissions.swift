@@ -91,7 +91,7 @@ extension AtomicSubmissions: ShardComponent {
         // A deletion waits for promises, and `RestoreSource.settle` has finished those of a backup.
         case .deletion, .partialRestore: break
         case .creation, .redefinition, .reranking, .undeletion, .erasure, .selfErasure, .projectErasure, .purge,
-            .closing, .rewrite:
+            .closing, .rewrite, .retirement:
             break
         }
     }

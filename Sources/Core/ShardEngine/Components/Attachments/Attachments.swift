@@ -145,7 +145,7 @@ extension Attachments: ShardComponent {
             // Complete attachments go with their entries.
             erasure.removeNotes(AttachmentNote.uploads(of: erasure.user))
         case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .projectErasure, .purge,
-            .closing, .rewrite, .levelClear:
+            .closing, .rewrite, .retirement, .levelClear:
             break
         }
     }

@@ -58,6 +58,7 @@ extension Bans: ShardComponent {
                 }
             }
         case .creation, .redefinition, .reranking, .deletion, .undeletion, .erasure, .selfErasure, .closing, .rewrite,
+            .retirement,
             .levelClear:
             break
         }

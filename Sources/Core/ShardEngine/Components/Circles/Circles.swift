@@ -152,7 +152,7 @@ extension Circles: ShardComponent {
                 erasure.changes.append { remove(member, from: circle, in: project, &$0) }
             }
         case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .projectErasure, .purge,
-            .closing, .rewrite, .levelClear:
+            .closing, .rewrite, .retirement, .levelClear:
             break
         }
     }

@@ -75,6 +75,7 @@ extension Claims: ShardComponent {
         // `Results` copies the claims of a season while it checks that the backup has the same winners.
         case .partialRestore: break
         case .creation, .redefinition, .reranking, .deletion, .undeletion, .projectErasure, .purge, .closing, .rewrite,
+            .retirement,
             .levelClear:
             break
         }

@@ -143,7 +143,7 @@ extension CrossShardTransactions: ShardComponent {
     func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) {
         switch event {
         case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .erasure, .selfErasure,
-            .projectErasure, .purge, .closing, .rewrite, .levelClear:
+            .projectErasure, .purge, .closing, .rewrite, .retirement, .levelClear:
             break
         }
     }

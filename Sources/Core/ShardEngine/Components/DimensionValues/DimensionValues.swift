@@ -131,7 +131,7 @@ extension DimensionValues: ShardComponent {
         switch event {
         // Each of these changes or deletes a leaderboard, which schedules or cancels its sweep.
         case .deletion, .undeletion, .reranking, .partialRestore, .erasure, .selfErasure, .purge: break
-        case .creation, .redefinition, .projectErasure, .closing, .rewrite, .levelClear: break
+        case .creation, .redefinition, .projectErasure, .closing, .rewrite, .retirement, .levelClear: break
         }
     }
 

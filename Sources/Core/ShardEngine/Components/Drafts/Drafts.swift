@@ -180,7 +180,8 @@ extension Drafts: ShardComponent {
             erasure.changes.append { eraseReplayNotes(of: user, in: leaderboard, &$0) }
         // `RestoreSource.settle` has removed the draft.
         case .partialRestore: break
-        case .creation, .redefinition, .reranking, .deletion, .undeletion, .projectErasure, .purge, .closing, .rewrite:
+        case .creation, .redefinition, .reranking, .deletion, .undeletion, .projectErasure, .purge, .closing, .rewrite,
+            .retirement:
             break
         }
     }

@@ -116,6 +116,7 @@ extension ErasureFences: ShardComponent {
         case .erasure, .selfErasure, .projectErasure: break
         case .purge(let project): state.projects[project] = nil
         case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .closing, .rewrite,
+            .retirement,
             .levelClear:
             break
         }

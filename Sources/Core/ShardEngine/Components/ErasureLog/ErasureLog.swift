@@ -114,7 +114,7 @@ extension ErasureLog: ShardComponent {
         // `listErasure` is the first step of an erasure.
         case .erasure, .selfErasure: break
         case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .projectErasure, .purge,
-            .closing, .rewrite, .levelClear:
+            .closing, .rewrite, .retirement, .levelClear:
             break
         }
     }

@@ -120,7 +120,7 @@ extension Exports: ShardComponent {
         case .projectErasure(let erasure):
             for export in frozen where export.project == erasure.project { export.omit(erasure.user) }
         case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .erasure, .selfErasure,
-            .closing, .rewrite, .levelClear:
+            .closing, .rewrite, .retirement, .levelClear:
             break
         case .purge(let project): frozen.removeAll { $0.project == project }
         }

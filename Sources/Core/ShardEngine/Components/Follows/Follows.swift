@@ -175,7 +175,7 @@ extension Follows: ShardComponent {
                 graph.retire(user, heir: nil, &record)
             }
         case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .projectErasure, .purge,
-            .closing, .rewrite, .levelClear:
+            .closing, .rewrite, .retirement, .levelClear:
             break
         }
     }

@@ -218,11 +218,13 @@ extension Groups: ShardComponent {
 
     func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) {
         switch event {
-        case .closing(let leaderboard, let slot, _): fixGroupRules(of: slot, in: leaderboard, into: &record)
+        case .closing(let leaderboard, let slot, let wasBackfill):
+            let contest = wasBackfill ? leaderboard.form.definition.contest : leaderboard.contest(of: slot)
+            fixGroupRules(contest, of: slot, in: leaderboard, into: &record)
         case .redefinition(let leaderboard, let new), .reranking(let leaderboard, let new):
             keepGroupRules(of: leaderboard, before: new, into: &record)
         case .creation, .deletion, .undeletion, .partialRestore, .erasure, .selfErasure, .projectErasure, .purge,
-            .rewrite, .levelClear:
+            .rewrite, .retirement, .levelClear:
             break
         }
     }

@@ -14,6 +14,7 @@ extension IdempotencyKeys: ShardComponent {
         // A retry must not bring an erased score back.
         case .erasure, .selfErasure, .projectErasure: break
         case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .closing, .rewrite,
+            .retirement,
             .levelClear:
             break
         }

@@ -138,7 +138,7 @@ extension Inboxes: ShardComponent {
             erasure.removeNotes(InboxNote.marks(of: erasure.user))
             erasure.removeNotes(InboxNote.records(of: erasure.user))
         case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .projectErasure, .purge,
-            .closing, .rewrite, .levelClear:
+            .closing, .rewrite, .retirement, .levelClear:
             break
         }
     }

@@ -167,7 +167,7 @@ extension KeptPlaces: ShardComponent {
         // `Results` knows whose places matter, and calls `plan`.
         case .erasure, .selfErasure: break
         case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .projectErasure, .purge,
-            .rewrite, .levelClear:
+            .rewrite, .retirement, .levelClear:
             break
         }
     }

@@ -110,6 +110,7 @@ extension LargeSnapshots: ShardComponent {
     func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) {
         switch event {
         case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .closing, .rewrite,
+            .retirement,
             .levelClear:
             break
         case .erasure, .selfErasure, .projectErasure, .purge: break

@@ -75,6 +75,15 @@ extension Leaderboard {
         storedLevel(LevelID(dimension: dimension, value: value))?.settings?.isRetired == true
     }
 
+    func retiredLevels(dimension: Int) -> [[UInt8]] {
+        var values: [[UInt8]] = []
+        members.notes.forEachNote(withPrefix: Note.levels + [UInt8(dimension)]) { key, value in
+            let level: StoredLevel = Note.value(validated: Array(value))
+            if level.settings?.isRetired == true { values.append(LevelID(note: key).value) }
+        }
+        return values
+    }
+
     func isDeclared(_ value: some Collection<UInt8>, dimension: Int) -> Bool {
         storedLevel(LevelID(dimension: dimension, value: Array(value)))?.settings != nil
     }

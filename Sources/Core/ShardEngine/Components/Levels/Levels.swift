@@ -22,6 +22,7 @@ package struct Levels {
         // The standings of a season that is over keep its levels.
         if (old?.isRetired == true) != (settings?.isRetired == true) {
             try shard.takeDueSnapshots(of: whole, closingOthers: true, into: &record)
+            try shard.propose(.retirement(whole), into: &record)
         }
         // A project that is over its plan can still change the levels that it has declared.
         if old == nil { try whole.account?.require(Holdings(storedBytes: id.note.count + level.encoded.count)) }
@@ -144,6 +145,7 @@ extension Levels: ShardComponent {
         // Levels return as the backup has them, which is how a mistaken clear is undone.
         case .partialRestore: break
         case .creation, .redefinition, .reranking, .deletion, .undeletion, .projectErasure, .purge, .closing, .rewrite,
+            .retirement,
             .levelClear:
             break
         }

@@ -83,11 +83,13 @@ package struct OverallStandings {
         cache.changeCount += 1
     }
 
-    /// Stores the terms with a season that closes.
-    func fixTerms(of slot: Leaderboard.SeasonSlot, in whole: Leaderboard, into record: inout RecordBuilder) {
-        guard let rule = whole.form.definition.contest.standings else { return }
+    private func store(
+        _ terms: StandingsTerms?, with slot: Leaderboard.SeasonSlot, in whole: Leaderboard,
+        _ record: inout RecordBuilder
+    ) {
+        guard let terms else { return }
         if whole.hasManagedLevels { record.work += shard.levelNumbers(of: whole).count / 4 }
-        shard.setNote(slot.note.standingsTerms, StandingsTerms(rule, in: whole).encoded, in: whole, &record)
+        shard.setNote(slot.note.standingsTerms, terms.encoded, in: whole, &record)
     }
 
     /// Drops the tables that aren't being read. Returns how many bytes that has freed.
@@ -179,7 +181,9 @@ extension OverallStandings: ShardComponent {
 
     func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) {
         switch event {
-        case .closing(let whole, let slot, _): fixTerms(of: slot, in: whole, into: &record)
+        case .closing(let whole, let slot, let wasBackfill):
+            let former = wasBackfill ? nil : whole.formerTerms(of: slot.season, window: slot.window)
+            store(StandingsTerms(former, in: whole), with: slot, in: whole, &record)
         case .deletion(let leaderboard): drop(leaderboard.number)
         case .projectErasure(let erasure):
             // Exports can omit only the rows that they have copied.
@@ -189,7 +193,7 @@ extension OverallStandings: ShardComponent {
                 }
             }
         case .creation, .redefinition, .reranking, .undeletion, .partialRestore, .erasure, .selfErasure, .purge,
-            .rewrite, .levelClear:
+            .rewrite, .retirement, .levelClear:
             break
         }
     }

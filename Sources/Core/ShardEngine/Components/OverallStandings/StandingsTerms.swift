@@ -1,17 +1,24 @@
 import Leaderboards
 import ShardModel
 
-/// The note of a closed season: how its standings were counted when it closed.
+/// How standings were counted when a season ended. A closed season has it as a note.
 struct StandingsTerms: Equatable, ByteCoded {
     let rule: StandingsRule
     /// A bit for each value's number. A number isn't reused while a season has entries on its level.
     private var retired: [UInt8] = []
 
-    init(_ rule: StandingsRule, in whole: Leaderboard) {
+    /// Nil without standings.
+    ///
+    /// - Parameter former: nil for the present terms
+    init?(_ former: SeasonTerms?, in whole: Leaderboard) {
+        guard let rule = (former?.contest ?? whole.form.definition.contest).standings else { return nil }
         self.rule = rule
-        guard whole.hasManagedLevels, let dimension = whole.form.dimension(named: rule.dimension.utf8) else { return }
+        guard former.map({ !$0.retired.isEmpty }) ?? whole.hasManagedLevels,
+            let dimension = whole.form.dimension(named: rule.dimension.utf8)
+        else { return }
+        let hashes = former.map { Set($0.retired) }
         for (number, value) in zip(1..., whole.members.valueNames(dimension: dimension))
-        where whole.isRetired(value, dimension: dimension) {
+        where hashes?.contains(IDHash(of: value)) ?? whole.isRetired(value, dimension: dimension) {
             while retired.count <= number / 8 { retired.append(0) }
             retired[number / 8] |= 1 << UInt8(number % 8)
         }
@@ -33,7 +40,7 @@ struct StandingsTerms: Equatable, ByteCoded {
 }
 
 extension Leaderboard {
-    /// A rule that was added after a season closed applies as it is now.
+    /// A rule that was added after a season ended applies as it is now.
     ///
     /// - Parameter slot: nil for all-time, and for a season without scores
     func standingsRule(in slot: SeasonSlot?) -> StandingsRule? {
@@ -41,8 +48,9 @@ extension Leaderboard {
     }
 
     func standingsTerms(of slot: SeasonSlot?) -> StandingsTerms? {
-        guard form.hasLevels, hasNotes, let slot, slot.isClosed else { return nil }
-        return members.notes.decoded(slot.note.standingsTerms)
+        guard form.hasLevels, hasNotes, let slot else { return nil }
+        if slot.isClosed { return members.notes.decoded(slot.note.standingsTerms) }
+        return formerTerms(of: slot.season, window: slot.window).flatMap { StandingsTerms($0, in: self) }
     }
 }
 

@@ -197,7 +197,7 @@ extension PlayerAccounts: ShardComponent {
             erasure.removeNotes(AccountNote.banCauses.key(erasure.user))
             eraseMarks([.source, .block], erasure)
         case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .projectErasure, .purge,
-            .closing, .rewrite, .levelClear:
+            .closing, .rewrite, .retirement, .levelClear:
             break
         }
     }

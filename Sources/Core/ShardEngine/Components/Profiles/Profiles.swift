@@ -147,7 +147,7 @@ extension Profiles: ShardComponent {
             guard directory.kind.policy.erased == .byProfile else { return }
             erasure.changes.append { erase(user, from: directory, keepsResets: isOwn, into: &$0) }
         case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .projectErasure, .purge,
-            .closing, .rewrite, .levelClear:
+            .closing, .rewrite, .retirement, .levelClear:
             break
         }
     }

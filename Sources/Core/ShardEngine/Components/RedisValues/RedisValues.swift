@@ -192,7 +192,7 @@ extension RedisValues: ShardComponent {
         switch event {
         case .creation(let key): if value(key, at: record.time) != nil { throw .leaderboardExists }
         case .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .erasure, .selfErasure,
-            .projectErasure, .closing, .rewrite, .levelClear:
+            .projectErasure, .closing, .rewrite, .retirement, .levelClear:
             break
         case .purge(let project): watches.removeAll(of: project)
         }

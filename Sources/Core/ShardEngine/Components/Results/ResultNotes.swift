@@ -82,7 +82,7 @@ extension SeasonNote {
     var paidElsewhere: [UInt8] { NoteKey<Never>(in: prefix, "V").bytes }
     /// The identity in UTF-8 under which another leaderboard with the same id closed this season.
     var identity: [UInt8] { NoteKey<Never>(in: prefix, "Y").bytes }
-    /// The rewards as they were when the season was sealed.
+    /// The rewards as they were when the season ended.
     var rewards: NoteKey<[Reward]> { NoteKey(in: prefix, "r") }
     var result: NoteKey<StoredResult> { NoteKey(in: prefix, "F") }
 }

@@ -44,7 +44,7 @@ extension Results {
 extension Leaderboard {
     /// The rewards that an open season will have when it closes.
     func pendingRewards(of slot: SeasonSlot) -> [Reward] {
-        hasNotes && members.notes[slot.note.paidElsewhere] != nil ? [] : rewards(of: slot.window)
+        hasNotes && members.notes[slot.note.paidElsewhere] != nil ? [] : contest(of: slot).rewards(of: slot.window)
     }
     var playedSeasons: [SeasonSlot] { seasons.filter { $0.isClosed && $0.entryCount > 0 } }
 

@@ -27,11 +27,12 @@ extension Results {
     }
 }
 
-extension Leaderboard {
-    /// By the present definition.
-    func rewards(of window: String) -> [Reward] { form.definition.contest.rewards.filter { $0.window == window } }
+extension Contest {
+    func rewards(of window: String) -> [Reward] { rewards.filter { $0.window == window } }
+}
 
-    /// A closed season keeps the rewards of its closing, and a backfill has none.
+extension Leaderboard {
+    /// A closed season has a copy of its rewards, and a backfill has none.
     func rewards(of slot: SeasonSlot) -> [Reward] {
         slot.isClosed || isBackfill(slot) ? self[slot.note.rewards] ?? [] : pendingRewards(of: slot)
     }

@@ -2,7 +2,7 @@ import Cryptography
 package import Leaderboards
 package import ShardModel
 
-/// A result is the sealed ranking plus the rules stored at the closing. See docs/internals/players.md.
+/// A result is the sealed ranking plus the rules that held at its end. See docs/internals/players.md.
 /// Precondition of queries: the pieces returned by `missing(for:_:now:)` are loaded.
 package struct Results {
     let shard: Shard
@@ -12,14 +12,17 @@ package struct Results {
         _ key: LeaderboardKey, _ selector: BoardSelector, of user: [UInt8]?, at offsets: Range<Int>, now: Timestamp
     ) throws(Refusal) -> SeasonResult {
         let selected = try select(key, selector, now: now)
-        let (leaderboard, contest) = (selected.leaderboard, selected.leaderboard.definition.contest)
+        let leaderboard = selected.leaderboard
         var result = SeasonResult()
         (result.season, result.state) = (selected.season?.id, selected.state)
         result.heldSeasons = leaderboard.seasons.filter { $0.window == selected.window && leaderboard.isHeld($0) }
             .map(\.season.id)
         if result.state == .open {
-            result.hold = leaderboard.claimHold(of: selected.window)
-            result.rewards = leaderboard.rewards(of: selected.window).won(in: selected.scope)
+            let contest =
+                selected.season.map { leaderboard.contest(of: $0, window: selected.window) }
+                ?? leaderboard.definition.contest
+            result.hold = leaderboard.claimHold(of: selected.window, by: contest)
+            result.rewards = contest.rewards(of: selected.window).won(in: selected.scope)
             let hasLeagues = contest.tournament?.window == selected.window && selected.scope == .leaderboard
             result.leagues = hasLeagues ? contest.tournament?.leagues : nil
         }
@@ -44,14 +47,17 @@ package struct Results {
         else {
             return
         }
-        let (rewards, hold) = (leaderboard.pendingRewards(of: slot), leaderboard.claimHold(of: slot.window))
+        let contest = leaderboard.contest(of: slot)
+        let (rewards, hold) = (
+            leaderboard.pendingRewards(of: slot), leaderboard.claimHold(of: slot.window, by: contest)
+        )
         if !rewards.isEmpty { shard.note(slot.note.rewards, rewards, in: leaderboard, &record) }
         let now = leaderboard.time(at: record.time)
-        let closesEarly = leaderboard.earlyClosing(of: slot.season, window: slot.window) != nil
+        let closesEarly = contest.earlyClosing(of: slot.season, window: slot.window) != nil
         guard hold != nil || closesEarly || leaderboard.hasResult(slot) else { return }
         var result = StoredResult(closedAt: now, hold: hold)
         // Levels don't know that a tournament closes early.
-        if rewards.involveLevels || closesEarly && leaderboard.form.definition.contest.standings != nil {
+        if rewards.involveLevels || closesEarly && contest.standings != nil {
             result.levels = LevelResults(stage: .sealing, checksum: 0)
         }
         shard.note(slot.note.result, result, in: leaderboard, &record)
@@ -165,8 +171,8 @@ extension Leaderboard {
         Array(SHA256.digest(of: Array(identity(of: slot).utf8) + scope.encoded).bytes.prefix(16)).hexadecimal
     }
 
-    fileprivate func claimHold(of window: String) -> ClaimHold? {
-        showsAllTime(window) && rewards(of: window).isEmpty ? nil : form.definition.contest.claimHold
+    fileprivate func claimHold(of window: String, by contest: Contest) -> ClaimHold? {
+        showsAllTime(window) && contest.rewards(of: window).isEmpty ? nil : contest.claimHold
     }
 
     /// Whether prizes or promotions depend on a closed season, now or when a replay was adopted.
@@ -203,10 +209,12 @@ extension Results: ShardComponent {
             let whole = erasure.leaderboard
             shard.keptPlaces.plan(
                 erasure, matters: whole.keepsPlaces, mattersInLevels: whole.keepsLevelPlaces,
-                mayPay: { !whole.rewards(of: $0.window).isEmpty })
+                mayPay: { !whole.contest(of: $0).rewards(of: $0.window).isEmpty })
         // The trash reserves room for `seasonMarks`, and logs them.
         case .deletion: break
-        case .creation, .redefinition, .reranking, .undeletion, .projectErasure, .purge, .rewrite, .levelClear: break
+        case .creation, .redefinition, .reranking, .undeletion, .projectErasure, .purge, .rewrite, .retirement,
+            .levelClear:
+            break
         }
     }
 

@@ -163,7 +163,7 @@ extension Reviews: ShardComponent {
                 erasure.changes.append { log(.remove, review, in: leaderboard, &$0) }
             }
         case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .projectErasure, .purge,
-            .closing, .rewrite, .levelClear:
+            .closing, .rewrite, .retirement, .levelClear:
             break
         }
     }

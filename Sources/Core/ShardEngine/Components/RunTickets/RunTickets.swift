@@ -166,6 +166,7 @@ extension RunTickets: ShardComponent {
             // The backup doesn't know which tickets were used after it.
             revokeAll(in: restore.whole, &record)
         case .creation, .deletion, .undeletion, .erasure, .selfErasure, .projectErasure, .purge, .closing, .rewrite,
+            .retirement,
             .levelClear:
             break
         }

@@ -17,7 +17,8 @@ extension Strikes: ShardComponent {
             erasure.removeNotes(Note.strikes(of: erasure.user).bytes)
             // A player with an account returns with the same ID, and could send a struck score again.
             if erasure.kind != .keepingBansAndSeats { erasure.removeNotes(Note.struckSubmissions(of: erasure.user)) }
-        case .creation, .reranking, .deletion, .undeletion, .projectErasure, .purge, .rewrite, .levelClear: break
+        case .creation, .reranking, .deletion, .undeletion, .projectErasure, .purge, .rewrite, .retirement, .levelClear:
+            break
         }
     }
 

@@ -156,7 +156,7 @@ extension Tombstones: ShardComponent {
         case .deletion(let whole): keepTombstone(of: whole, into: &record)
         case .undeletion(let whole, let deleted): try requireNoLaterCommitments(than: whole, deleted)
         case .creation, .redefinition, .reranking, .partialRestore, .erasure, .selfErasure, .projectErasure, .purge,
-            .closing, .rewrite, .levelClear:
+            .closing, .rewrite, .retirement, .levelClear:
             break
         }
     }

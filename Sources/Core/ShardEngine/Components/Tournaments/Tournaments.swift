@@ -125,6 +125,7 @@ extension Tournaments: ShardComponent {
             }
             for slot in leaderboard.seasons { erasure.removeNotes(slot.note.move(of: user).bytes) }
         case .creation, .deletion, .undeletion, .partialRestore, .projectErasure, .purge, .closing, .rewrite,
+            .retirement,
             .levelClear:
             break
         }

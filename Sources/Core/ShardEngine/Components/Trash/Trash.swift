@@ -69,6 +69,7 @@ extension Trash: ShardComponent {
         // `Deleting` leads to these events.
         case .deletion, .undeletion, .erasure, .selfErasure: break
         case .creation, .redefinition, .reranking, .partialRestore, .projectErasure, .purge, .closing, .rewrite,
+            .retirement,
             .levelClear:
             break
         }

@@ -126,7 +126,7 @@ extension Uploads: ShardComponent {
     func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) {
         switch event {
         case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .erasure, .selfErasure,
-            .projectErasure, .closing, .rewrite, .levelClear:
+            .projectErasure, .closing, .rewrite, .retirement, .levelClear:
             break
         case .purge(let project):
             guard table.share[project] > 0 else { return }

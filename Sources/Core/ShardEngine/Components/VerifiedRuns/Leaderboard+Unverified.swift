@@ -285,10 +285,14 @@ extension Leaderboard {
 
     /// The last rank that needs a verdict in a ranking. Nil if all do, since rank doesn't bound a score's effect.
     ///
-    /// - Parameter window: nil for all-time
-    func verifiedDepth(window: String?, level: LevelKey?) -> Int? {
-        let contest = form.definition.contest
-        guard var depth = contest.runs?.verification?.topCount, keepsBestRun, contest.groups.isEmpty,
+    /// - Parameter season: nil for all-time
+    func verifiedDepth(in season: SeasonName?, level: LevelKey?) -> Int? {
+        var contest = form.definition.contest
+        let (topCount, window) = (contest.runs?.verification?.topCount, season?.window)
+        if hasFormerTerms, let season, let index = index(ofSeason: season.id, window: season.window) {
+            contest = self.contest(of: seasons[index])
+        }
+        guard var depth = topCount, keepsBestRun, contest.groups.isEmpty,
             contest.standings == nil, contest.tournament == nil
         else { return nil }
         for reward in contest.rewards {

@@ -122,7 +122,7 @@ extension VerifiedRuns {
             check.rankings = owner.seasons.filter { !$0.isClosed && !$0.isDraft }.map { $0.name } + [nil]
         }
         while let season = check.rankings?.last {
-            let depth = whole.verifiedDepth(window: season?.window, level: levelKey) ?? .max
+            let depth = whole.verifiedDepth(in: season, level: levelKey) ?? .max
             let board = owner.board(named: season)
             while let board, check.offset < board.visibleCount,
                 let slot = board.ranking.entry(at: check.offset, in: 0)?.slot, board.rank(of: slot).number <= depth

@@ -25,7 +25,8 @@ extension VerifiedRuns {
         case .partialRestore(let restore):
             repeatWithdrawals(in: restore, &record)
             repeatRejections(in: restore, &record)
-        case .creation, .redefinition, .reranking, .deletion, .undeletion, .projectErasure, .purge, .closing,
+        case .creation, .retirement, .redefinition, .reranking, .deletion, .undeletion, .projectErasure, .purge,
+            .closing,
             .levelClear:
             break
         }

@@ -154,7 +154,7 @@ extension VerifiedRuns: ShardComponent {
             let (user, whole) = (erasure.user, erasure.leaderboard)
             if whole.hasRunNotes { erasure.changes.append { deleteAll(of: user, in: whole, &$0) } }
         case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .projectErasure, .purge,
-            .closing, .rewrite, .levelClear:
+            .closing, .rewrite, .retirement, .levelClear:
             // Acceptance checks a run against the definition of that time.
             break
         }

@@ -32,6 +32,7 @@ extension Shard {
             }
         }
         try record.reserve(count)
+        if new < old { terms.forget(of: whole, into: &record) }
         for (leaderboard, definition) in zip(all, definitions) { redefine(leaderboard, definition, into: &record) }
         (record.reservedByteCount, record.exemptByteCount) = (0, count)
         for leaderboard in all { _ = try doDueWork(in: leaderboard, into: &record) }
@@ -40,7 +41,7 @@ extension Shard {
 }
 
 extension Leaderboard {
-    /// The rules have the lowest key. Levels and the keys of tickets don't count either.
+    /// Terms and rules have the lowest keys. Levels and the keys of tickets don't count either.
     fileprivate var hasNotesBesideRules: Bool {
         guard hasNotes, let key = members.notes.firstKey(from: ReviewNote.reviews) else { return false }
         return !LevelID.isNote(key) && key != TicketNote.seedKey

@@ -52,7 +52,7 @@ struct RunForecast {
                 do { change = try target.change(by: operation, other, under: definition) } catch { throw .score(error) }
                 guard change.isAccepted else { continue }
                 target.newEntry = change.state
-                let depth = other == nil ? whole.verifiedDepth(window: season?.window, level: level) : nil
+                let depth = other == nil ? whole.verifiedDepth(in: season, level: level) : nil
                 if target.rank(of: change.state.score, isBehind: { _, _ in false }).number <= depth ?? .max {
                     needsVerdict = true
                 }

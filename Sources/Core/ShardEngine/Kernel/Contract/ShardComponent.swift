@@ -63,7 +63,7 @@ enum Payer {
 }
 
 /// An operation on more than one kind of state. Throwing refuses a creation, redefinition, re-ranking, undeletion,
-/// level clear or purge, and keeps what earlier components have logged. The others can't be refused.
+/// retirement, level clear or purge, and keeps what earlier components have logged. The others can't be refused.
 enum LifecycleEvent {
     /// A leaderboard is about to be created, possibly with the id of a deleted one.
     case creation(LeaderboardKey)
@@ -86,6 +86,8 @@ enum LifecycleEvent {
     case closing(Leaderboard, Leaderboard.SeasonSlot, wasBackfill: Bool)
     /// An entry was set or removed regardless of its scores, as by a strike. Not sent for the rankings of a draft.
     case rewrite(Leaderboard, user: [UInt8], SeasonName?)
+    /// A level is about to be retired, or brought back.
+    case retirement(Leaderboard)
     /// A level is about to lose its entries in all open rankings.
     case levelClear(Leaderboard, LevelName)
     /// All keys of a deleted project are gone. Repeated until no component logs anything.

@@ -30,11 +30,7 @@ extension Leaderboard {
 
     /// When a season closes because its tournament's duration is over. Nil if the window's schedule decides.
     func earlyClosing(of season: Season, window: String) -> Timestamp? {
-        guard form.isTournament, !kind.isLevel, let rules = form.definition.contest.tournament,
-            rules.closesAfterDuration,
-            rules.window == window
-        else { return nil }
-        return rules.endOfPlay(in: season)
+        form.isTournament && !kind.isLevel ? form.definition.contest.earlyClosing(of: season, window: window) : nil
     }
 
     /// When an open season is due to close.
@@ -44,6 +40,13 @@ extension Leaderboard {
             return slot.closesAt
         }
         return min(slot.closesAt, early)
+    }
+}
+
+extension Contest {
+    func earlyClosing(of season: Season, window: String) -> Timestamp? {
+        guard let tournament, tournament.closesAfterDuration, tournament.window == window else { return nil }
+        return tournament.endOfPlay(in: season)
     }
 }
 

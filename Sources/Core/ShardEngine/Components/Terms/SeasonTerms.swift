@@ -1,0 +1,59 @@
+import Leaderboards
+import ShardModel
+
+/// What decides who wins what, as it was just before a change. It applies to the seasons that had ended by then.
+struct SeasonTerms: FieldCoded {
+    /// By the leaderboard's clock.
+    let replacedAt: Timestamp
+    let contest: Contest
+    /// The values of the levels that didn't count in the standings, in order.
+    let retired: [IDHash]
+
+    static let layout = Layout(
+        Self.init(replacedAt:contest:retired:), .time(\.replacedAt), .value(\.contest), .value(\.retired))
+
+    /// Sorts by time.
+    var key: [UInt8] { Note.formerTerms + withUnsafeBytes(of: replacedAt.milliseconds.bigEndian) { Array($0) } }
+
+    func apply(to season: Season, of window: String) -> Bool { contest.end(of: season, window: window) <= replacedAt }
+}
+
+extension Note {
+    static let formerTerms = NoteKey<SeasonTerms>("%").bytes
+}
+
+extension Leaderboard {
+    var hasFormerTerms: Bool { hasNotes && members.notes.contains(prefix: Note.formerTerms) }
+
+    /// The oldest first.
+    var formerTerms: some Collection<SeasonTerms> {
+        members.notes.values(withPrefix: Note.formerTerms).lazy.map { Note.value(validated: $0) }
+    }
+
+    /// The terms under which a season ended. Nil while the present ones apply. They may be gone once it has closed.
+    func formerTerms(of season: Season, window: String) -> SeasonTerms? {
+        guard hasFormerTerms, members.notes[SeasonNote(window: window, season: season.id).backfill] == nil else {
+            return nil
+        }
+        return formerTerms.first { $0.apply(to: season, of: window) }
+    }
+
+    /// The rules of a season that is open, or just closing.
+    func contest(of season: Season, window: String) -> Contest {
+        formerTerms(of: season, window: window)?.contest ?? form.definition.contest
+    }
+
+    func contest(of slot: SeasonSlot) -> Contest { contest(of: slot.season, window: slot.window) }
+
+    /// Whether a season is over, but still takes late scores or waits for verdicts.
+    func awaitsClosing(_ slot: SeasonSlot, at now: Timestamp) -> Bool {
+        guard !slot.isClosed, !slot.isDraft, !isBackfill(slot) else { return false }
+        return contest(of: slot).end(of: slot.season, window: slot.window) <= now
+    }
+}
+
+extension Contest {
+    fileprivate func end(of season: Season, window: String) -> Timestamp {
+        min(season.end ?? .never, earlyClosing(of: season, window: window) ?? .never)
+    }
+}

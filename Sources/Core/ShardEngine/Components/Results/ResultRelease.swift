@@ -7,14 +7,18 @@ struct ResultRelease: TimedWork {
     struct Progress {
         fileprivate var pass = RestingPass()
         fileprivate var next = Note.withheldResults
+        fileprivate var lastStep: Timestamp?
     }
 
     let shard: Shard
 
     static func due(in whole: Leaderboard) -> Due? {
-        var due = Due(at: whole.nextRelease)
-        // Loading a leaderboard for a pass would make another one due.
-        due?.outlastsEviction = false
+        guard whole.hasWithheldResults else { return nil }
+        let (progress, next) = (whole.members.states.release, whole.nextRelease)
+        // Each load starts another pass, so they are spaced. A project's ban can end a hold without loading anything.
+        let load = progress.lastStep?.advanced(by: .seconds(next == nil ? 600 : 10)) ?? whole.createdAt
+        var due = Due(at: next) ?? Due(onlyOnDiskAt: load)
+        due.timeOnDisk = load
         return due
     }
 
@@ -38,6 +42,7 @@ struct ResultRelease: TimedWork {
         else { return 0 }
         let members = whole.members
         _ = members.states.release.pass.beginStep()
+        members.states.release.lastStep = record.time
         if let withheld = whole.nextWithheld {
             shard.results.release(withheld, in: whole, into: &record)
             members.states.release.next = withheld.key + [0]
@@ -53,11 +58,13 @@ struct ResultRelease: TimedWork {
 }
 
 extension Leaderboard {
+    fileprivate var hasWithheldResults: Bool {
+        hasNotes && kind == .leaderboard && members.notes.contains(prefix: Note.withheldResults)
+    }
+
     /// The real time of the next step of `ResultRelease`.
     var nextRelease: Timestamp? {
-        guard hasNotes, kind == .leaderboard, members.states.release.pass.due != .never,
-            members.notes.contains(prefix: Note.withheldResults)
-        else { return nil }
+        guard hasWithheldResults, members.states.release.pass.due != .never else { return nil }
         return max(members.states.release.pass.due, createdAt)
     }
 

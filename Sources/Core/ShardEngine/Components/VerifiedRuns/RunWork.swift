@@ -24,7 +24,7 @@ struct RunChecks: TimedWork {
     static func due(in owner: Leaderboard) -> Due? {
         var due = Due(at: owner.nextRunCheck)
         // Loading a leaderboard for a check would make another one due.
-        due?.outlastsEviction = false
+        due?.timeOnDisk = nil
         return due
     }
 

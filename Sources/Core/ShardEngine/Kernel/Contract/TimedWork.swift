@@ -25,18 +25,21 @@ protocol TimedWork: SendableMetatype {
 /// When timed work is due, in real time.
 struct Due {
     let time: Timestamp
-    /// Whether checkpoints store the time, so that the leaderboard is loaded for it.
-    var outlastsEviction = true
+    /// When to load the leaderboard for it. Checkpoints store this time. Nil if the work waits until something else does.
+    var timeOnDisk: Timestamp?
 
     init?(at time: Timestamp?) {
         guard let time = time?.orNil else { return nil }
-        self.time = time
+        (self.time, timeOnDisk) = (time, time)
     }
 
     /// - Parameter time: by the leaderboard's own clock
     init?(at time: Timestamp?, in leaderboard: Leaderboard) {
         self.init(at: time?.orNil.map { leaderboard.form.definition.realTime(of: $0) })
     }
+
+    /// For work that has nothing to do while the leaderboard stays in memory.
+    init(onlyOnDiskAt time: Timestamp) { (self.time, timeOnDisk) = (.never, time) }
 
     /// At once if `isDue`. The time is the same on every replica.
     init?(nowIf isDue: Bool, in leaderboard: Leaderboard) { self.init(at: isDue ? leaderboard.createdAt : nil) }
@@ -52,7 +55,7 @@ extension Leaderboard {
     private func nextDue(isEvicted: Bool) -> Timestamp? {
         var next = Timestamp.never
         for work in Components.timedWork(of: kind) {
-            if let due = work.due(in: self), due.outlastsEviction || !isEvicted { next = min(next, due.time) }
+            if let due = work.due(in: self), let time = isEvicted ? due.timeOnDisk : due.time { next = min(next, time) }
         }
         return next.orNil
     }

@@ -3,7 +3,8 @@ import ShardModel
 /// The one place that knows all components. The kernel sees only what `ComponentList` and its hooks declare.
 enum Components: ComponentList {
     /// An erasure keeps a player's places in results before it removes their reviews. A transaction refuses a level clear
-    /// before that drops a draft. Terms go after a closing has copied them.
+    /// before that drops a draft. Terms go after a closing has copied them. A hold that begins with a closing must precede
+    /// `Results`, which announces the winners.
     static let all: [any ShardComponent.Type] = [
         RedisValues.self, CrossShardTransactions.self, IdempotencyKeys.self, Uploads.self, Adoptions.self, Bans.self,
         Levels.self, Tournaments.self, Strikes.self, OverallStandings.self, KeptPlaces.self, Results.self, Claims.self,

@@ -265,6 +265,21 @@ class RunResults(BoardTest):
         self.decide(run, "reject")
         self.assertEqual(self.announced("season"), [{"bob": "gold", "cid": "tin"}])
 
+    def test_a_season_outlasts_its_limit_while_a_level_waits_for_a_verdict(self) -> None:
+        self.start("owed", dimensions=TRACKS, rewards=[{"name": "yeti", "rank": 1, "dimension": "track"}], hold_claims="confirmation",
+                   expire={"seasons_kept": 1})
+        self.submit(self.board, "ann", 9, **ALPS)
+        run = self.finish("bob", 5, **ALPS)
+        self.next_day()
+        self.do("PUT /hidden/ann")
+        self.do("POST /result/confirm", **DAY)
+        for _ in range(2):
+            self.play(cid=1)
+            self.next_day()
+        self.decide(run, "accept")
+        self.do("POST /clock", wait=60)
+        self.assertEqual(self.announced("level"), [{"bob": "yeti"}])
+
     def test_a_confirmation_and_the_event_of_a_level_wait_for_verdicts(self) -> None:
         self.start("confirmed", dimensions=TRACKS, hold_claims="confirmation",
                    rewards=[{"name": "gold", "rank": 1}, {"name": "yeti", "rank": 1, "dimension": "track"}])

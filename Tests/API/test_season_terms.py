@@ -120,3 +120,19 @@ class SeasonTerms(BoardTest):
         self.play(ann=5)
         self.go("04T03:00")
         self.assertEqual(self.prize("ann"), "tin")
+
+    def test_a_season_that_closes_late_can_still_be_claimed(self):
+        self.start("kept", grace=0, rewards=[GOLD], runs={"verify": {"by": "moderator"}}, expire={"seasons_kept": 2})
+        self.play(ann=50)
+        self.go("03T23:00")
+        run = self.play_run("bob", 90)
+        for time in ("04T12:00", "05T12:00", "06T18:00"):
+            self.go(time)
+            self.play(cid=1)
+        self.do(f"POST /runs/{run}/verdict", {"verdict": "reject"})
+        self.do("POST /clock", wait=60)
+        self.go("07T01:00")
+        self.assertEqual(self.prize("ann"), "gold")
+        self.play(cid=1)
+        self.go("08T01:00")
+        self.assertEqual(self.prize("ann"), "no_reward")

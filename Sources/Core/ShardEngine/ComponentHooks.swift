@@ -183,8 +183,10 @@ extension Components: ShardHooks {
         shard.largeSnapshots.noteClosing(in: window, of: leaderboard)
     }
 
-    static func needs(_ slot: Leaderboard.SeasonSlot, of owner: Leaderboard, whole: Leaderboard) -> Bool {
-        whole.needs(slot, ofLevel: whole !== owner)
+    static func needs(_ slot: Leaderboard.SeasonSlot, of owner: Leaderboard, whole: Leaderboard, at time: Timestamp)
+        -> Bool
+    {
+        whole.needs(slot, ofLevel: whole !== owner, at: whole.time(at: time))
     }
 
     static func willDrop(

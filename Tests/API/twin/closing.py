@@ -16,7 +16,7 @@ def pass_time(board: Board, now: datetime) -> None:
         due = {season: due[season] for season in due if not board.postpones(season, now)}
     for season in sorted(due, key=lambda season: due[season]):
         close(board, season, now)
-        expire_seasons(board, season.window)
+        expire_seasons(board, season.window, now)
     if days := board.definition.get("expire", {}).get("idle_days"):
         unsealed = [season for season in board.seasons() if not season.is_sealed]
         for user in list(board.all_time.entries):
@@ -37,12 +37,14 @@ def close(board: Board, season: Season, now: datetime) -> None:
         season.hold = definition.get("hold_claims") or ("runs" if payout.withheld else None)
         if not payout.must_wait():
             payout.settle("closing")
+            season.claimable_since = season.seals_at
 
 
-def expire_seasons(board: Board, name: str) -> None:
+def expire_seasons(board: Board, name: str, now: datetime) -> None:
     if kept := board.definition.get("expire", {}).get("seasons_kept"):
         closed = [season for season in board.seasons() if season.window == name and season.is_sealed]
         for season in sorted(closed, key=lambda season: season.start)[:-kept]:
-            if not season.hold:
+            since = season.claimable_since if board.rewards(season) else None
+            if not (season.hold or (since and (season.unannounced or now < since + (season.end - season.start) / 2))):
                 season.seals_at = None
                 board.journal.add("season.removed", **season.query)

@@ -57,7 +57,7 @@ class Payout:
 
     def settle(self, by: str) -> None:
         self.season.has_waited = self.season.hold == "reviews" and by != "moderator"
-        self.season.hold, self.season.settled_by = None, by
+        self.season.hold, self.season.settled_by, self.season.claimable_since = None, by, self.now
         for payout in payouts(self.board, self.season, self.now):
             if payout.withheld:
                 self.season.unannounced.append(payout.query)

@@ -37,6 +37,7 @@ class Season:
     """The levels that were retired at its end. Set when it is sealed."""
     hold: str | None = None
     settled_by: str | None = None
+    claimable_since: datetime | None = None
     unannounced: list[Document] = field(default_factory=list)
     """The queries of the levels whose events wait for a verdict."""
     has_waited: bool = False

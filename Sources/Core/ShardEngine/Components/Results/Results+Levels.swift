@@ -186,8 +186,8 @@ extension Leaderboard {
     }
 
     /// Whether a surplus season of this leaderboard, or of one of its levels, must stay for the sake of a result.
-    func needs(_ slot: SeasonSlot, ofLevel isLevel: Bool) -> Bool {
-        if isHeld(slot) { return true }
+    func needs(_ slot: SeasonSlot, ofLevel isLevel: Bool, at now: Timestamp) -> Bool {
+        if isHeld(slot) || !isLevel && owesPrizes(of: slot, at: now) { return true }
         guard form.hasLevels else { return false }
         guard isLevel else { return members.notes[Note.levelPass(of: slot.note)] != nil }
         guard let own = index(ofSeason: slot.season.id, window: slot.window).map({ seasons[$0] }) else { return false }

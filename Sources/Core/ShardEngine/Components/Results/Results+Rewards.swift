@@ -36,6 +36,20 @@ extension Leaderboard {
     func rewards(of slot: SeasonSlot) -> [Reward] {
         slot.isClosed || isBackfill(slot) ? self[slot.note.rewards] ?? [] : pendingRewards(of: slot)
     }
+
+    /// Whether a settled season has winners who haven't been announced, or haven't had half a season to claim.
+    func owesPrizes(of slot: SeasonSlot, at now: Timestamp) -> Bool {
+        guard hasNotes, members.notes[slot.note.rewards.bytes] != nil, let result = self[slot.note.result],
+            let settlement = result.settlement, let end = slot.season.end
+        else { return false }
+        // A test clock that jumps closes seasons late, and should leave what the real one would.
+        let isOnTime = settlement.cause == .closing && settlement.at == result.closedAt
+        let length = Duration.milliseconds(end.milliseconds - slot.season.start.milliseconds)
+        if now < (isOnTime ? slot.closesAt : settlement.at).advanced(by: length / 2) { return true }
+        return members.notes.values(withPrefix: Note.withheldResults).contains {
+            (Note.value(validated: $0) as WithheldResult).season == slot.name
+        }
+    }
 }
 
 extension SeasonResult.Place {

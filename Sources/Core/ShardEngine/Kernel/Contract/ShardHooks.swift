@@ -25,7 +25,8 @@ protocol ShardHooks {
     /// Whether a season that isn't kept any longer must stay for now.
     ///
     /// - Parameter whole: the leaderboard of a level, if it is in memory, and otherwise `owner`
-    static func needs(_ slot: Leaderboard.SeasonSlot, of owner: Leaderboard, whole: Leaderboard) -> Bool
+    static func needs(_ slot: Leaderboard.SeasonSlot, of owner: Leaderboard, whole: Leaderboard, at time: Timestamp)
+        -> Bool
     static func willDrop(
         _ slot: Leaderboard.SeasonSlot, of leaderboard: Leaderboard, in shard: Shard, into record: inout RecordBuilder)
     /// The last step of a closing, and the only one for a slot of a draft.

@@ -41,7 +41,7 @@ extension Shard {
             holder = owner
         }
         for slot in leaderboard.surplus(after: closed, keeping: kept, includingEarlier: isFirst)
-        where record.hasSpareRoom && !Components.needs(slot, of: leaderboard, whole: holder) {
+        where record.hasSpareRoom && !Components.needs(slot, of: leaderboard, whole: holder, at: record.time) {
             Components.willDrop(slot, of: leaderboard, in: self, into: &record)
             startCleanupIfLarge(of: leaderboard, into: &record)
             var operation = DropSeasonOperation(

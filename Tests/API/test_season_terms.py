@@ -136,3 +136,15 @@ class SeasonTerms(BoardTest):
         self.play(cid=1)
         self.go("08T01:00")
         self.assertEqual(self.prize("ann"), "no_reward")
+
+    def test_nothing_removes_its_ranking_before_it_closes(self):
+        self.start("cleared", **RACES)
+        self.race()
+        self.go("04T00:05")
+        self.submit("cleared", "cid", 1, dimensions={"track": "new"})
+        self.do("POST /levels/new/clear")
+        self.assertEqual(self.node.on("cleared", "POST /levels/alps/clear")["code"], "season_not_final")
+        self.assertIn("Season 2031-03-03 has ended", self.node.on("cleared", "PATCH", {"windows": [], "rewards": []})["detail"])
+        self.go("04T03:00")
+        self.do("POST /levels/alps/clear")
+        self.assertEqual(self.prize("bob", standings="true"), "cup")

@@ -77,6 +77,9 @@ class LevelSteps(ScoreSteps):
         board, car = self.board, self.chance.choice(LEVELS)
         if not board.all_time.runs[car]:
             return
+        if any(board.rewards(season) and season.table.runs[car] for season in board.waiting_seasons(self.now)):
+            self.check(f"POST /levels/{car}/clear", lambda: {"code": "season_not_final"})
+            return
         self.pause()
         self.replays.pop(self.name, None)
         board.clear_level(car, self.now)

@@ -126,7 +126,7 @@ extension Problem {
         case .claimsHeld:
             self.init(.claimsHeld, "Rewards can be claimed once the season's result is settled. Try again later.")
         case .seasonNotFinal:
-            self.init(.seasonNotFinal, "The season or its grace period hasn't ended.")
+            self.init(.seasonNotFinal, "A season must close first, after its grace period and its waiting runs.")
         case .alreadyClaimed:
             self.init(
                 .alreadyClaimed, "Only a request with the Idempotency-Key of the first claim gets its answer again.")

@@ -193,7 +193,7 @@ extension Results: ShardComponent {
     }
     static let payer = Payer.player
 
-    func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) {
+    func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) throws(Refusal) {
         switch event {
         case .closing(let leaderboard, let slot, let wasBackfill):
             guard !wasBackfill, let index = leaderboard.index(ofSeason: slot.season.id, window: slot.window) else {
@@ -212,9 +212,8 @@ extension Results: ShardComponent {
                 mayPay: { !whole.contest(of: $0).rewards(of: $0.window).isEmpty })
         // The trash reserves room for `seasonMarks`, and logs them.
         case .deletion: break
-        case .creation, .redefinition, .reranking, .undeletion, .projectErasure, .purge, .rewrite, .retirement,
-            .levelClear:
-            break
+        case .levelClear(let whole, let level): try checkClear(of: level, in: whole, at: record.time)
+        case .creation, .redefinition, .reranking, .undeletion, .projectErasure, .purge, .rewrite, .retirement: break
         }
     }
 

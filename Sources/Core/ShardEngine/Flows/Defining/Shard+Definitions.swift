@@ -43,7 +43,7 @@ extension Shard {
         for event in moved { try checkDates(of: event, in: leaderboard, at: record.time) }
         try checkReturning(definition, leaderboard)
         try checkEvents(addedBy: definition, to: leaderboard, at: record.time)
-        try checkWindows(removedBy: definition, from: leaderboard)
+        try results.checkWindows(removedBy: definition, from: leaderboard, at: record.time)
         try reserveRoom(toRedefine: leaderboard, as: definition, moving: moved, &record)
         try propose(.redefinition(leaderboard, definition), into: &record)
         var definition = definition

@@ -57,17 +57,6 @@ extension Shard {
         }
     }
 
-    /// Without its window, a held result could be neither read nor confirmed.
-    func checkWindows(removedBy new: LeaderboardDefinition, from leaderboard: Leaderboard) throws(Refusal) {
-        for name in leaderboard.form.windowNames where !new.windows.contains(where: { $0.name == name }) {
-            guard let slot = leaderboard.seasons.first(where: { $0.window == name && leaderboard.isHeld($0) }) else {
-                continue
-            }
-            let message = "The claims of season \(slot.season.id) are held. Settle it before you remove its window."
-            throw .invalid("windows.\(name)", "immutable_field", message)
-        }
-    }
-
     /// Gives the open season its new end. Seats refer to the season's id, so it stays once somebody has joined.
     func reschedule(_ event: MovedEvent, in leaderboard: Leaderboard, into record: inout RecordBuilder) {
         let id = leaderboard.asJoined(event.old.season, of: event.old.window).id

@@ -115,6 +115,23 @@ class Clearing(BoardTest):
         self.do("POST /undo-clear", force="true", deleted_at=newer["deleted_at"])
         self.assertEqual(self.scores("race"), {"bob": 6, "cat": 5})
 
+    def test_an_erased_winner_keeps_their_place_by_the_latest_ban(self) -> None:
+        for board, expected in (("banned", "gold"), ("pardoned", "no_reward")):
+            self.board = board
+            self.create(board, dimensions=[{"name": "car", "of": "run"}], **PRIZES)
+            for user, score in (("ann", 1), ("eve", 9)):
+                self.submit(board, user, score, dimensions={"car": "blue"})
+            self.next_day()
+            if board == "pardoned":
+                self.do("PUT /hidden/eve")
+            self.do("POST /clear")
+            self.do("PUT /hidden/eve" if board == "banned" else "DELETE /hidden/eve")
+            self.node.restart(orderly=True)
+            self.erase("eve")
+            self.node.restart(orderly=False)
+            self.do("POST /undo-clear", force="true")
+            self.assertEqual(self.claim("ann"), expected)
+
     def test_an_undo_asks_before_it_drops_rules_or_seats(self) -> None:
         self.create("race", **PRIZES, tournament={"window": "day", "attempts": 1, "cohort_size": 2})
         self.play(ann=1)

@@ -14,11 +14,7 @@ struct CarriedState {
     init(from whole: Leaderboard, to next: Leaderboard?, at now: Timestamp) {
         let (wanted, present) = (whole.bannedPlayers, next?.bannedPlayers ?? [])
         for user in wanted.symmetricDifference(present).sorted(by: { $0.lexicographicallyPrecedes($1) }) {
-            bans.append((user, wanted.contains(user)))
-            for var review in next?.members.notes.reviews(of: user) ?? [] where review.hides && review.state != .open {
-                review.isLifted = true
-                liftedReviews.append(review)
-            }
+            setBan(wanted.contains(user), of: user, in: next)
         }
         whole.members.notes.forEachNote(withPrefix: Note.allStruckSubmissions) { key, _ in
             if next?.members.notes[Array(key)] == nil { notes.append((Array(key), [])) }
@@ -28,6 +24,19 @@ struct CarriedState {
         rules = whole.members.notes.reviewRules
         notes += whole.carriedLevels
         addClosedSeasons(of: whole, at: whole.time(at: now))
+    }
+
+    /// Only one player's ban.
+    init(of user: [UInt8], from whole: Leaderboard, to next: Leaderboard) {
+        if whole.hasBan(on: user) != next.hasBan(on: user) { setBan(whole.hasBan(on: user), of: user, in: next) }
+    }
+
+    private mutating func setBan(_ isBanned: Bool, of user: [UInt8], in next: Leaderboard?) {
+        bans.append((user, isBanned))
+        for var review in next?.members.notes.reviews(of: user) ?? [] where review.hides && review.state != .open {
+            review.isLifted = true
+            liftedReviews.append(review)
+        }
     }
 
     func byteCount(in record: inout RecordBuilder) -> Int {
@@ -86,6 +95,10 @@ extension Leaderboard {
     fileprivate var bannedPlayers: Set<[UInt8]> {
         let slots = members.marks.filter { $0.value & Commitments.banMarks != 0 }.keys
         return Set(slots.map { members.name(of: $0) }).subtracting(members.pseudonyms)
+    }
+
+    fileprivate func hasBan(on user: [UInt8]) -> Bool {
+        (members.find(user).flatMap { members.marks[$0] } ?? 0) & Commitments.banMarks != 0
     }
 
     /// Nil for an event, whose dates can change, and for a window that was removed.

@@ -79,6 +79,18 @@ package struct Clearing {
         return outcome(next, removed: removed, isChange: true, at: record.time)
     }
 
+    /// Call this before an erasure. It decides by a copy's own bans whether the player keeps their places, and leaves no name for
+    /// an undo to ban. Precondition: the leaderboard and its copies are in memory.
+    func carryBan(of user: [UInt8], toCopiesOf key: LeaderboardKey, into record: inout RecordBuilder) throws(Refusal) {
+        guard let whole = shard.inMemory(key) else { return }
+        for copy in copies(of: whole, at: record.time) {
+            guard let next = shard.inMemory(copy.trashKey), next.members.find(user) != nil else { continue }
+            let carried = CarriedState(of: user, from: whole, to: next)
+            try record.reserve(carried.byteCount(in: &record))
+            carried.apply(to: next, in: shard, &record)
+        }
+    }
+
     /// Covers the short operations that aren't measured.
     private static let spareByteCount = 4096
 

@@ -23,7 +23,9 @@ extension Deleting {
     /// The pieces to load for `eraseFromTrash`.
     package func missing(for walk: TrashWalk, in project: String) -> [MissingPiece] {
         guard let key = next(in: walk, of: project) else { return [] }
-        let live = undeleted(in: walk, of: project).contains(key) ? shard.missing(for: key) : []
+        let live =
+            undeleted(in: walk, of: project).contains(key)
+            ? shard.missing(for: key) : shard.missingWhole(key).map { [$0] } ?? []
         return live + shard.trash.missing(of: shard.numbers.trash.copies(of: key))
     }
 
@@ -35,6 +37,8 @@ extension Deleting {
     {
         guard let key = next(in: walk, of: project) else { return nil }
         let live: [LeaderboardKey] = undeleted(in: walk, of: project).contains(key) ? [key] : []
+        // By the second walk, the served leaderboard may have lost the ban.
+        if !walk.includesUndeleted { try shard.clearing.carryBan(of: user, toCopiesOf: key, into: &record) }
         for target in shard.numbers.trash.copies(of: key).map(\.trashKey) + live {
             guard let whole = shard.numbers[target].map(shard.residentLeaderboard), whole.kind.mayOwnLevels
             else { continue }

@@ -947,8 +947,8 @@ paths:
       - {name: endpoint, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
     post:
       operationId: testEndpoint
-      summary: Send a test `season.closed` event with the current standings.
-      description: A verifier that doesn't subscribe to `season.closed` gets a test `run.pending` instead.
+      summary: Send a test event with the current ranking.
+      description: The event is `result.settled` if the endpoint lists that type and the leaderboard has a window, and otherwise `season.closed`. A verifier that subscribes to neither gets a test `run.pending` instead.
       requestBody: {required: false, content: {application/json: {schema: {$ref: "#/components/schemas/EndpointTest"}}}}
       responses:
         "200": {description: The event is queued for delivery., content: {application/json: {schema: {$ref: "#/components/schemas/Delivery"}}}}
@@ -1925,7 +1925,7 @@ components:
           properties: {key: {type: string, description: The secret key. It is returned only once.}}
     EventID: {type: string, pattern: "^evt_[A-Za-z0-9_]+$", maxLength: 200}
     EndpointTypes:
-      description: The event types to send. If empty, all types are sent except score events, `top.entered`, `run.pending`, and those of levels and standings. `run.pending` makes the endpoint a verifier, whose responses decide runs.
+      description: The event types to send. If empty, all types are sent except score events, `result.settled`, `top.entered`, `run.pending`, and those of levels and standings. `run.pending` makes the endpoint a verifier, whose responses decide runs.
       type: array
       items: {type: string}
     NewEndpoint:

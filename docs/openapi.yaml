@@ -352,6 +352,7 @@ paths:
         - $ref: "#/components/parameters/query_since"
         - $ref: "#/components/parameters/query_window"
         - $ref: "#/components/parameters/query_season"
+        - $ref: "#/components/parameters/query_ranking"
         - $ref: "#/components/parameters/query_dimension"
         - $ref: "#/components/parameters/query_standings"
         - $ref: "#/components/parameters/query_order"
@@ -377,6 +378,7 @@ paths:
         - $ref: "#/components/parameters/query_since"
         - $ref: "#/components/parameters/query_window"
         - $ref: "#/components/parameters/query_season"
+        - $ref: "#/components/parameters/query_ranking"
         - $ref: "#/components/parameters/query_dimension"
         - $ref: "#/components/parameters/query_standings"
         - $ref: "#/components/parameters/query_order"
@@ -412,6 +414,7 @@ paths:
         - $ref: "#/components/parameters/query_at"
         - $ref: "#/components/parameters/query_window"
         - $ref: "#/components/parameters/query_season"
+        - $ref: "#/components/parameters/query_ranking"
         - $ref: "#/components/parameters/query_dimension"
         - $ref: "#/components/parameters/query_standings"
         - $ref: "#/components/parameters/query_order"
@@ -436,6 +439,7 @@ paths:
         - $ref: "#/components/parameters/query_at"
         - $ref: "#/components/parameters/query_window"
         - $ref: "#/components/parameters/query_season"
+        - $ref: "#/components/parameters/query_ranking-players"
         - $ref: "#/components/parameters/query_dimension"
         - $ref: "#/components/parameters/query_standings"
         - $ref: "#/components/parameters/query_order"
@@ -496,6 +500,7 @@ paths:
         - $ref: "#/components/parameters/query_at"
         - $ref: "#/components/parameters/query_window"
         - $ref: "#/components/parameters/query_season"
+        - $ref: "#/components/parameters/query_ranking-players"
         - $ref: "#/components/parameters/query_dimension"
         - $ref: "#/components/parameters/query_standings"
         - $ref: "#/components/parameters/query_order"
@@ -552,6 +557,7 @@ paths:
         - $ref: "#/components/parameters/query_at"
         - $ref: "#/components/parameters/query_window"
         - $ref: "#/components/parameters/query_season"
+        - $ref: "#/components/parameters/query_ranking-scores"
         - $ref: "#/components/parameters/query_dimension"
         - $ref: "#/components/parameters/query_relaxed"
         - $ref: "#/components/parameters/query_max_age_ms"
@@ -607,6 +613,7 @@ paths:
       parameters:
         - $ref: "#/components/parameters/query_window"
         - $ref: "#/components/parameters/query_season"
+        - $ref: "#/components/parameters/query_ranking"
         - $ref: "#/components/parameters/query_dimension"
         - $ref: "#/components/parameters/query_standings"
         - $ref: "#/components/parameters/query_order"
@@ -634,6 +641,7 @@ paths:
       parameters:
         - $ref: "#/components/parameters/query_window"
         - $ref: "#/components/parameters/query_season"
+        - $ref: "#/components/parameters/query_ranking"
         - $ref: "#/components/parameters/query_dimension"
         - $ref: "#/components/parameters/query_standings"
         - $ref: "#/components/parameters/query_order"
@@ -677,6 +685,7 @@ paths:
       summary: Stream the ranking shown on a public page.
       security: []
       parameters:
+        - $ref: "#/components/parameters/query_ranking-public"
         - $ref: "#/components/parameters/query_level"
         - $ref: "#/components/parameters/query_limit"
         - $ref: "#/components/parameters/query_user"
@@ -1368,6 +1377,7 @@ paths:
       parameters:
         - $ref: "#/components/parameters/query_window"
         - $ref: "#/components/parameters/query_season"
+        - $ref: "#/components/parameters/query_ranking-scores"
         - $ref: "#/components/parameters/query_dimension"
         - $ref: "#/components/parameters/query_order"
         - $ref: "#/components/parameters/query_relaxed"
@@ -1399,6 +1409,7 @@ paths:
         - $ref: "#/components/parameters/query_metadata"
         - $ref: "#/components/parameters/query_window"
         - $ref: "#/components/parameters/query_season"
+        - $ref: "#/components/parameters/query_ranking-scores"
         - $ref: "#/components/parameters/query_dimension"
         - $ref: "#/components/parameters/query_order"
         - $ref: "#/components/parameters/query_relaxed"
@@ -1422,6 +1433,7 @@ paths:
         - $ref: "#/components/parameters/query_metadata"
         - $ref: "#/components/parameters/query_window"
         - $ref: "#/components/parameters/query_season"
+        - $ref: "#/components/parameters/query_ranking-scores"
         - $ref: "#/components/parameters/query_dimension"
         - $ref: "#/components/parameters/query_order"
         - $ref: "#/components/parameters/query_relaxed"
@@ -1443,6 +1455,7 @@ paths:
         - $ref: "#/components/parameters/query_max_score"
         - $ref: "#/components/parameters/query_window"
         - $ref: "#/components/parameters/query_season"
+        - $ref: "#/components/parameters/query_ranking-scores"
         - $ref: "#/components/parameters/query_dimension"
         - $ref: "#/components/parameters/query_order"
         - $ref: "#/components/parameters/query_relaxed"
@@ -1465,6 +1478,7 @@ paths:
         - $ref: "#/components/parameters/query_user"
         - $ref: "#/components/parameters/query_window"
         - $ref: "#/components/parameters/query_season"
+        - $ref: "#/components/parameters/query_ranking-scores"
         - $ref: "#/components/parameters/query_dimension"
         - $ref: "#/components/parameters/query_order"
         - $ref: "#/components/parameters/query_relaxed"
@@ -1534,12 +1548,43 @@ paths:
       responses:
         "200": {description: The season and the user's standing., content: {application/json: {schema: {$ref: "#/components/schemas/Standing"}}}}
         default: {$ref: "#/components/responses/Problem"}
+  /v1/leaderboards/{id}/winners:
+    parameters:
+      - $ref: "#/components/parameters/id"
+    get:
+      operationId: listWinners
+      summary: Get the state of a season's result, and the winners of all its rankings.
+      description: The standings come first, then clans, then scores or each cohort, then each level. Until the result is `settled`, the winners are a preview. A page can be short and still have a `next`.
+      parameters:
+        - {$ref: "#/components/parameters/query_window", description: Required. The window name.}
+        - {$ref: "#/components/parameters/query_season", description: "A season ID, `current` or `previous`. Defaults to `previous`."}
+        - {$ref: "#/components/parameters/query_user", description: Returns only this player's prizes.}
+        - {$ref: "#/components/parameters/query_limit", description: The page size. Defaults to 100.}
+        - $ref: "#/components/parameters/query_cursor"
+      responses:
+        "200": {description: The state and a page of winners., content: {application/json: {schema: {$ref: "#/components/schemas/WinnerPage"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/leaderboards/{id}/winners/{user}/claim:
+    parameters:
+      - $ref: "#/components/parameters/id"
+      - $ref: "#/components/parameters/user"
+    post:
+      operationId: claimPrizes
+      summary: Claim all of a player's prizes of a settled season.
+      description: Returns the prizes that were claimed with this `Idempotency-Key`. A retry returns them again, and claims any that were left. Fails with `season_not_final` or `claims_held` until the result has settled, with `no_reward` if the player won nothing, and with `already_claimed` if other keys claimed everything.
+      parameters:
+        - {name: Idempotency-Key, in: header, required: true, description: "A unique key, which makes a retry return the same prizes.", schema: {type: string, minLength: 1, maxLength: 128, pattern: "^[!-~]+$"}}
+        - {$ref: "#/components/parameters/query_window", description: Required. The window name.}
+        - {$ref: "#/components/parameters/query_season", description: Required. A season ID. `current` and `previous` aren't accepted.}
+      responses:
+        "200": {description: The prizes., content: {application/json: {schema: {$ref: "#/components/schemas/ClaimedPrizes"}}}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/leaderboards/{id}/rewards:
     parameters:
       - $ref: "#/components/parameters/id"
     get:
       operationId: listRewards
-      summary: List a season's winners, best first, and whether they have claimed their rewards.
+      summary: List the winners of one ranking, best first, and whether they have claimed their rewards.
       description: Each page scans `limit` entries of the ranking, so with cohorts or leagues it may contain fewer winners, or none.
       parameters:
         - {$ref: "#/components/parameters/query_window", description: Required. The window name.}
@@ -1547,8 +1592,9 @@ paths:
         - {$ref: "#/components/parameters/query_user", description: Returns only this user.}
         - {$ref: "#/components/parameters/query_limit", description: The number of entries to scan. Defaults to 100.}
         - $ref: "#/components/parameters/query_cursor"
-        - {$ref: "#/components/parameters/query_dimension", description: "Selects the rewards of a level, for example `track:alps`."}
-        - {$ref: "#/components/parameters/query_standings", description: Selects the rewards of the overall standings.}
+        - $ref: "#/components/parameters/query_ranking-rewards"
+        - $ref: "#/components/parameters/query_dimension"
+        - $ref: "#/components/parameters/query_standings"
       responses:
         "200": {description: A page of results., content: {application/json: {schema: {$ref: "#/components/schemas/Winners"}}}}
         default: {$ref: "#/components/responses/Problem"}
@@ -1558,14 +1604,15 @@ paths:
       - $ref: "#/components/parameters/user"
     post:
       operationId: claimReward
-      summary: Claim a user's reward for a finalized season. A reward can be claimed only once.
+      summary: Claim a player's reward in one ranking of a settled season. A reward can be claimed only once.
       description: A retry with the first claim's `Idempotency-Key` returns the original response, with no time limit. Any other request fails with `already_claimed`. While the result is held, claims fail with `claims_held`.
       parameters:
         - $ref: "#/components/parameters/IdempotencyKey"
         - {$ref: "#/components/parameters/query_window", description: Required. The window name.}
         - {$ref: "#/components/parameters/query_season", description: Required. A season ID. `current` and `previous` aren't accepted.}
-        - {$ref: "#/components/parameters/query_dimension", description: "Selects the rewards of a level, for example `track:alps`."}
-        - {$ref: "#/components/parameters/query_standings", description: Selects the rewards of the overall standings.}
+        - $ref: "#/components/parameters/query_ranking-rewards"
+        - $ref: "#/components/parameters/query_dimension"
+        - $ref: "#/components/parameters/query_standings"
       responses:
         "200": {description: "The reward.", content: {application/json: {schema: {$ref: "#/components/schemas/Claim"}}}}
         default: {$ref: "#/components/responses/Problem"}
@@ -1581,8 +1628,9 @@ paths:
         - $ref: "#/components/parameters/IdempotencyKey"
         - {$ref: "#/components/parameters/query_window", description: "Required. The window name."}
         - {$ref: "#/components/parameters/query_season", description: "Required. A season ID. `current` and `previous` aren't accepted."}
-        - {$ref: "#/components/parameters/query_dimension", description: "Selects the rewards of a level, for example `track:alps`."}
-        - {$ref: "#/components/parameters/query_standings", description: Selects the rewards of the overall standings.}
+        - $ref: "#/components/parameters/query_ranking-rewards"
+        - $ref: "#/components/parameters/query_dimension"
+        - $ref: "#/components/parameters/query_standings"
       responses:
         "200": {description: "The new claim and the one that it replaces.", content: {application/json: {schema: {$ref: "#/components/schemas/Upgrade"}}}}
         default: {$ref: "#/components/responses/Problem"}
@@ -1591,7 +1639,7 @@ paths:
       - $ref: "#/components/parameters/id"
     get:
       operationId: getResult
-      summary: Get a season's result, with its rules, places, rewards and promotions.
+      summary: Get every place in one ranking of a season, with its reward and promotion, and the season's rules.
       description: Requires the `admin` scope. A player who was erased or hidden by a rule after the season closed leaves a gap in `rank`.
       parameters:
         - {$ref: "#/components/parameters/query_window", description: "Required. The window name."}
@@ -1599,8 +1647,9 @@ paths:
         - {$ref: "#/components/parameters/query_user", description: "Returns only this user."}
         - {$ref: "#/components/parameters/query_limit", description: "The page size. Defaults to 100."}
         - $ref: "#/components/parameters/query_cursor"
-        - {$ref: "#/components/parameters/query_dimension", description: "Selects the rewards of a level, for example `track:alps`."}
-        - {$ref: "#/components/parameters/query_standings", description: Selects the rewards of the overall standings.}
+        - $ref: "#/components/parameters/query_ranking-rewards"
+        - $ref: "#/components/parameters/query_dimension"
+        - $ref: "#/components/parameters/query_standings"
       responses:
         "200": {description: "The result and a page of its places.", content: {application/json: {schema: {$ref: "#/components/schemas/ResultPage"}}}}
         default: {$ref: "#/components/responses/Problem"}
@@ -1616,8 +1665,9 @@ paths:
         - {$ref: "#/components/parameters/query_season", description: "A season ID or `previous`. Defaults to `previous`."}
         - {$ref: "#/components/parameters/query_limit", description: "The page size. Defaults to 100."}
         - $ref: "#/components/parameters/query_cursor"
-        - {$ref: "#/components/parameters/query_dimension", description: "Selects the rewards of a level, for example `track:alps`."}
-        - {$ref: "#/components/parameters/query_standings", description: Selects the rewards of the overall standings.}
+        - $ref: "#/components/parameters/query_ranking-rewards"
+        - $ref: "#/components/parameters/query_dimension"
+        - $ref: "#/components/parameters/query_standings"
       responses:
         "200": {description: "A page of places.", content: {application/json: {schema: {$ref: "#/components/schemas/ErasedPlacePage"}}}}
         default: {$ref: "#/components/responses/Problem"}
@@ -1918,7 +1968,8 @@ components:
     query_seconds-block: {name: seconds, in: query, description: "How long the block lasts. Without it, the block is permanent.", schema: {type: integer, minimum: 1, maximum: 315360000}}
     query_board: {name: board, in: query, description: "1 to 20 leaderboards, for example `board=race&board=cup`.", schema: {type: array, minItems: 1, maxItems: 20, items: {$ref: "#/components/schemas/ID"}}}
     query_dry_run: {name: dry_run, in: query, description: "If true, validates the definition and returns it with all defaults, without creating the leaderboard.", schema: {type: boolean, default: false}}
-    query_level: {name: level, in: query, description: "A level such as `track:alps`, `overall` for the standings, or `any` for all levels mixed. Ignored if the page has its own `dimension`.", schema: {type: string}}
+    query_ranking-public: {name: ranking, in: query, description: "`standings`, a level such as `track:alps`, or `scores` for all levels mixed. Defaults to the main ranking, or the first level. Ignored if the page has its own `dimension`.", schema: {type: string}}
+    query_level: {name: level, in: query, x-old-spelling: true, description: "The old spelling of `ranking`, with `overall` for `standings` and `any` for `scores`.", schema: {type: string}}
     query_prefix: {name: prefix, in: query, required: true, description: "The beginning of a name or an ID, up to 255 bytes.", schema: {type: string, minLength: 1, maxLength: 255}}
     query_force: {name: force, in: query, description: "If true, a strike proceeds with the known scores instead of failing with `history_incomplete`, and a name overrides blocked words and resets. Requires the `admin` scope.", schema: {type: boolean, default: false}}
     query_ticket: {name: ticket, in: query, description: "A ticket, used instead of an API key.", schema: {type: string}}
@@ -1928,8 +1979,12 @@ components:
     query_radius: {name: radius, in: query, description: The number of entries on each side., schema: {type: integer, minimum: 0, maximum: 100, default: 5}}
     query_window: {name: window, in: query, description: The window name. Defaults to the all-time ranking., schema: {type: string}}
     query_season: {name: season, in: query, description: "A season ID, `current` or `previous`. Defaults to the current season, or the last one if the window has ended.", schema: {type: string}}
-    query_standings: {name: standings, in: query, description: "Selects the overall standings across levels, whose `scores` are a total and a number of levels. Not with `dimension` or `order`.", schema: {type: boolean, default: false}}
-    query_dimension: {name: dimension, in: query, description: "A dimension and its value, for example `country:NO`.", schema: {type: string}}
+    query_ranking: {name: ranking, in: query, description: "`main`, `scores`, `standings`, `clans`, `cohort`, or a dimension's value such as `track:alps` or `country:NO`. Standings and clans take no `order`, and clans no `since`.", schema: {type: string, default: scores}}
+    query_ranking-players: {name: ranking, in: query, description: "A ranking as for `top`, but not one of clans.", schema: {type: string, default: scores}}
+    query_ranking-scores: {name: ranking, in: query, description: "A ranking as for `top`, but not the standings or one of clans.", schema: {type: string, default: scores}}
+    query_ranking-rewards: {name: ranking, in: query, description: "The ranking whose rewards are meant, such as `main`, `standings`, `clans` or `track:alps`. `scores` covers all cohorts.", schema: {type: string, default: scores}}
+    query_standings: {name: standings, in: query, x-old-spelling: true, description: "The old spelling of `ranking=standings`. Not with `ranking`, `dimension` or `order`.", schema: {type: boolean, default: false}}
+    query_dimension: {name: dimension, in: query, x-old-spelling: true, description: "The old spelling of `ranking` for a dimension's value, such as `country:NO`. Not with `ranking`.", schema: {type: string}}
     query_order: {name: order, in: query, description: "The sort order for a plain Redis sorted set: `asc` for lowest first or `desc` for highest first. Leaderboards use the order in their definition.", schema: {enum: [asc, desc], default: asc}}
     query_metadata: {name: metadata, in: query, description: Whether to include each entry's metadata., schema: {type: boolean, default: false}}
     query_relaxed: {name: relaxed, in: query, description: Whether to allow scores that aren't durable yet and could be lost in a crash., schema: {type: boolean, default: false}}
@@ -1942,7 +1997,7 @@ components:
     query_at: {name: at, in: query, description: Returns the ranking from the latest snapshot before this time., schema: {type: string, format: date-time}}
     query_since: {name: since, in: query, description: "For events, the earliest time to include. For rankings, adds each entry's rank change since the latest snapshot before this time.", schema: {type: string, format: date-time}}
     query_deleted_at: {name: deleted_at, in: query, description: "The time of the deletion, as listed.", schema: {type: string, format: date-time}}
-    query_type: {name: type, in: query, description: A comma-separated list of event types to include., schema: {type: string, examples: ["leader.changed,season.closed"]}}
+    query_type: {name: type, in: query, description: A comma-separated list of event types to include., schema: {type: string, examples: ["leader.changed,result.settled"]}}
     query_from_line: {name: from_line, in: query, description: "The line number, within the whole upload, of this body's first line.", schema: {type: integer, minimum: 1, maximum: 9000000000000000000, default: 1}}
     query_leaderboard: {name: leaderboard, in: query, description: "For CSV uploads, the leaderboard for rows that don't specify one. Otherwise, filters by leaderboard.", schema: {$ref: "#/components/schemas/ID"}}
     query_decimal: {name: decimal, in: query, description: "For CSV uploads, the decimal separator to assume in ambiguous numbers.", schema: {enum: [point, comma]}}
@@ -2011,7 +2066,7 @@ components:
       required: [id, type, timestamp, data]
       properties:
         id: {type: string, pattern: "^evt_[0-9a-z_]+$", description: A stable ID that is the same wherever the event appears.}
-        type: {enum: [score.changed, score.kept, score.struck, score.restored, leader.changed, level.score_changed, level.leader_changed, entry.removed, entry.expired, entry.hidden, entry.shown, user.hidden, user.shown, user.erased, season.opened, season.closed, season.settled, season.removed, leaderboard.created, leaderboard.changed, leaderboard.replaced, leaderboard.deleted, reward.claimed, reward.upgraded, level.settled, level.reward_claimed, level.reward_upgraded, standings.settled, standings.reward_claimed, standings.reward_upgraded, group.changed]}
+        type: {enum: [score.changed, score.kept, score.struck, score.restored, leader.changed, level.score_changed, level.leader_changed, entry.removed, entry.expired, entry.hidden, entry.shown, user.hidden, user.shown, user.erased, season.opened, season.closed, season.settled, season.removed, result.settled, leaderboard.created, leaderboard.changed, leaderboard.replaced, leaderboard.deleted, reward.claimed, reward.upgraded, level.settled, level.reward_claimed, level.reward_upgraded, standings.settled, standings.reward_claimed, standings.reward_upgraded, group.changed]}
         timestamp: {type: string, format: date-time}
         data: {$ref: "#/components/schemas/EventData"}
     EventData:
@@ -2067,9 +2122,12 @@ components:
             hash: {type: string}
             settled_by: {enum: [closing, reviews, moderator]}
             standings: {type: boolean, description: Present in events of the overall standings.}
-            value: {type: string, description: The level of `dimension`.}
             players: {type: integer, minimum: 0}
-            first: {type: array, maxItems: 100, items: {$ref: "#/components/schemas/FinalEntry"}}
+            ranking: {type: [string, "null"], description: "In `result.settled`, the main ranking, or null if there is none. In the event of a claim, present if a clan won the reward."}
+            first: {type: array, maxItems: 100, items: {$ref: "#/components/schemas/FinalEntry"}, description: "The top 100. In `result.settled`, the top 10 of the main ranking."}
+            winners: {type: array, maxItems: 50, items: {$ref: "#/components/schemas/SeasonWinner"}, description: "In `result.settled`, the first winners of all rankings."}
+            more: {type: boolean, description: Whether there may be more winners than `winners` lists.}
+            winners_path: {type: string, description: The path and query that list all winners.}
             version: {type: integer}
             cause: {enum: [clear, undo_clear], description: "In `leaderboard.deleted`, present if another copy replaces the leaderboard."}
             restored: {type: boolean, description: "In `leaderboard.created`, true if the leaderboard was undeleted."}
@@ -2084,16 +2142,18 @@ components:
       allOf:
         - $ref: "#/components/schemas/ScoreMembers"
         - type: object
-          required: [rank, user]
+          required: [rank]
           properties:
             rank: {type: integer, minimum: 1}
+            group: {type: string, description: "The clan's name, which replaces `user` if clans are the main ranking."}
+            members: {type: integer, minimum: 0, description: The number of the clan's members.}
             user: {$ref: "#/components/schemas/User"}
             name: {type: string, description: "The player's current display name, if any."}
             country: {$ref: "#/components/schemas/ProfileCountry"}
             avatar: {$ref: "#/components/schemas/ProfileAvatar"}
             tag: {$ref: "#/components/schemas/ProfileTag"}
             anonymous: {$ref: "#/components/schemas/ProfileAnonymous"}
-            cohort: {type: integer, description: Only in `season.settled`.}
+            cohort: {type: integer, description: Only in `season.settled` and `result.settled`.}
             reward: {type: [string, "null"], description: Only in the `settled` events.}
     RuleList:
       type: array
@@ -2163,7 +2223,7 @@ components:
         started_at: {type: string, format: date-time}
         kept_until: {type: string, format: date-time}
         rules: {$ref: "#/components/schemas/Definition", description: "The definition of the inactive ranking, which players don't see."}
-        also_changes: {type: array, items: {enum: [title, format, unit, dimensions, max_attachment_bytes, builds, rewards, hold_claims, tournament, groups, standings, runs, expire]}, description: What the next adopt or undo changes besides rankings.}
+        also_changes: {type: array, items: {enum: [title, format, unit, dimensions, max_attachment_bytes, builds, rewards, hold_claims, tournament, groups, standings, runs, main_ranking, expire]}, description: What the next adopt or undo changes besides rankings.}
         rule_warnings: {type: array, items: {type: string}, description: The review rules that the next adopt or undo would invert or disable.}
         comparison: {$ref: "#/components/schemas/Comparison", description: "Available once the replay is ready. It compares the first window's current season, or else all-time."}
     RankChanges:
@@ -2357,7 +2417,8 @@ components:
           required: [rank, user, updated_at]
           properties:
             rank: {type: integer, minimum: 1}
-            user: {type: string}
+            user: {type: string, description: "The player, or in a ranking of clans the clan's name."}
+            members: {type: integer, minimum: 0, description: "In a ranking of clans, the number of members with an entry."}
             name: {type: string, description: "The player's current display name, if any."}
             country: {$ref: "#/components/schemas/ProfileCountry"}
             avatar: {$ref: "#/components/schemas/ProfileAvatar"}
@@ -2610,7 +2671,7 @@ components:
           properties:
             joined_at: {type: [string, "null"], format: date-time, description: Null if the user hasn't joined.}
             league: {type: [string, "null"], description: "The user's league, or the one that they would join."}
-            cohort: {type: [integer, "null"], minimum: 1, description: "The user's cohort. To read its ranking, query the window with, for example, `dimension=cohort:1`."}
+            cohort: {type: [integer, "null"], minimum: 1, description: "The user's cohort. To read its ranking, query the window with, for example, `ranking=cohort:1`."}
             attempts_used: {type: integer, minimum: 0}
             attempts_left: {type: [integer, "null"], minimum: 0, description: Null if attempts are unlimited.}
         position: {$ref: "#/components/schemas/Position"}
@@ -2630,7 +2691,55 @@ components:
         dimension: {type: string, description: "The level's dimension, if the reward was won on a level."}
         value: {type: string, description: The level.}
         standings: {type: boolean, description: Present if the reward was won in the overall standings.}
+        ranking: {type: string, description: "Present if the player's clan won the reward, for example as `clans`."}
         claimed_at: {type: [string, "null"], format: date-time}
+    Prize:
+      description: One reward of one player. Its score is the one that decided the rank, and is absent if the player has claimed and then lost their place.
+      allOf:
+        - $ref: "#/components/schemas/ScoreMembers"
+        - type: object
+          required: [ranking, reward, rank, prize, claimed_at]
+          properties:
+            ranking: {type: string, description: "Where it was won, such as `standings`, `clans`, `scores`, `cohort:3` or `track:alps`."}
+            league: {type: string, description: "The cohort's league, if any."}
+            group: {type: string, description: "The clan's name, if a clan won it. The rank and score are then the clan's."}
+            reward: {type: string, description: The reward's name.}
+            rank: {type: integer, minimum: 1}
+            prize: {type: [object, "null"]}
+            claimed_at: {type: [string, "null"], format: date-time}
+    SeasonWinner:
+      allOf:
+        - type: object
+          required: [user]
+          properties:
+            user: {$ref: "#/components/schemas/User"}
+            name: {type: string, description: "The player's current display name, if any."}
+            country: {$ref: "#/components/schemas/ProfileCountry"}
+            avatar: {$ref: "#/components/schemas/ProfileAvatar"}
+            tag: {$ref: "#/components/schemas/ProfileTag"}
+            anonymous: {$ref: "#/components/schemas/ProfileAnonymous"}
+        - $ref: "#/components/schemas/Prize"
+    WinnerPage:
+      type: object
+      required: [window, season, state, waiting_for, settled_at, winners, next, position]
+      properties:
+        window: {type: string}
+        season: {type: [string, "null"], description: Null if the window has no such season.}
+        state: {enum: [running, ended, held, settled], description: Prizes can be claimed once it is `settled`.}
+        waiting_for: {enum: [late_scores, verdicts, reviews, confirmation, null], description: Why a season that has ended isn't settled.}
+        settled_at: {type: [string, "null"], format: date-time}
+        winners: {type: array, items: {$ref: "#/components/schemas/SeasonWinner"}}
+        next: {type: [string, "null"]}
+        position: {$ref: "#/components/schemas/Position"}
+    ClaimedPrizes:
+      type: object
+      required: [season, user, prizes, held, position]
+      properties:
+        season: {type: string}
+        user: {$ref: "#/components/schemas/User"}
+        prizes: {type: array, items: {$ref: "#/components/schemas/Prize"}, description: Those claimed with this key.}
+        held: {type: integer, minimum: 0, description: The number of the player's prizes that still wait for a verdict or a review.}
+        position: {$ref: "#/components/schemas/Position"}
     Inbox:
       type: object
       required: [overtaken, rewards, receipt, next]
@@ -2641,17 +2750,30 @@ components:
         next: {type: [string, "null"]}
     Overtaking:
       type: object
-      required: [leaderboard, window, season, dimension, value, record, rival, me, attachment_path]
+      description: One score of one rival. The fields other than `rankings` describe one of those rankings, by preference a lost record.
+      required: [leaderboard, window, season, ranking, dimension, value, record, rival, me, attachment_path, rankings]
       properties:
         leaderboard: {type: string}
         window: {type: [string, "null"]}
         season: {type: [string, "null"]}
-        dimension: {type: [string, "null"], description: The level's dimension.}
-        value: {type: [string, "null"], description: The level.}
+        ranking: {type: string, description: "Such as `scores`, `standings`, `cohort:3` or `track:alps`."}
+        dimension: {type: [string, "null"], description: "The level's dimension, or `cohort`."}
+        value: {type: [string, "null"], description: The level or cohort.}
         record: {type: boolean, description: "Whether the player was first, and the rival is now."}
         rival: {$ref: "#/components/schemas/Entry"}
         me: {$ref: "#/components/schemas/Entry"}
         attachment_path: {type: [string, "null"], description: The path and query of the rival's attachment.}
+        rankings: {type: array, items: {$ref: "#/components/schemas/OvertakenRanking"}, description: Every ranking in which the score overtook the player.}
+    OvertakenRanking:
+      type: object
+      required: [ranking, window, season, record, rival_rank, rank]
+      properties:
+        ranking: {type: string}
+        window: {type: [string, "null"]}
+        season: {type: [string, "null"]}
+        record: {type: boolean, description: "Whether the player was first, and the rival is now."}
+        rival_rank: {type: integer, minimum: 1}
+        rank: {type: integer, minimum: 1, description: The player's rank.}
     ClaimableReward:
       allOf:
         - $ref: "#/components/schemas/Award"
@@ -2687,6 +2809,7 @@ components:
         dimension: {type: string, description: "The level's dimension, if the reward was won on a level."}
         value: {type: string, description: The level.}
         standings: {type: boolean, description: Present if the reward was won in the overall standings.}
+        ranking: {type: string, description: "Present if the player's clan won the reward, for example as `clans`."}
         prize: {type: [object, "null"]}
         claimed_at: {type: [string, "null"], format: date-time, description: Null only in the inbox.}
     Upgrade:
@@ -3133,6 +3256,7 @@ components:
       type: object
       required: [total, season, next_reset, position]
       properties:
+        ranking: {type: string, description: "The ranking's own name, such as `cohort:3` for `main`. Present in `top`, `rank`, `around` and live pages if the request has `ranking`."}
         total: {type: integer, minimum: 0}
         season: {type: [string, "null"]}
         next_reset: {type: [string, "null"], format: date-time}
@@ -3284,6 +3408,7 @@ components:
         groups: {type: [array, "null"], maxItems: 4, items: {$ref: "#/components/schemas/GroupRule"}, description: At most one rule per dimension.}
         standings: {$ref: "#/components/schemas/StandingsRule"}
         runs: {$ref: "#/components/schemas/RunRule"}
+        main_ranking: {type: [string, "null"], description: "The ranking that the leaderboard is about: `scores`, `standings`, `clans`, `cohort` or a level such as `track:alps`. Defaults to the first that it has of standings, clans and cohorts, and otherwise to `scores`. With only levels, there is none."}
         hold_claims: {enum: [reviews, confirmation, null], description: "Holds a closed season's claims until its open reviews are decided, or until a moderator confirms the result."}
         max_attachment_bytes: {type: [integer, "null"], minimum: 0, maximum: 1048576, description: "The largest attachment that a score may have. 0 allows none, and null 1 MiB."}
     RunRule:
@@ -3389,7 +3514,7 @@ components:
         min_score: {type: [number, string, "null"], description: Players are promoted only if their first column is at least this good.}
     Reward:
       type: object
-      description: A prize for the top players of a season, or of each cohort. Set either `rank` or `percent`.
+      description: A prize for the top players of a ranking, or for the members of the top clans. Set either `rank` or `percent`.
       additionalProperties: false
       required: [name]
       properties:
@@ -3398,6 +3523,7 @@ components:
         rank: {type: [integer, "null"], minimum: 1, maximum: 1000000000, description: The last rank that qualifies.}
         percent: {type: [number, "null"], minimum: 0.0001, maximum: 100, description: The percentage of players who qualify. Their number is rounded up.}
         league: {type: [string, "null"], description: Restricts the reward to cohorts in this league.}
+        ranking: {type: [string, "null"], description: "The ranking in which the reward is won: `scores`, `standings`, `clans` or a level such as `track:alps`. Not with `dimension` or `standings`. Responses have it only for clans, and otherwise use those fields."}
         dimension: {type: [string, "null"], description: A run dimension. The reward is won on each of its levels.}
         value: {type: [string, "null"], description: Restricts the reward to one level of `dimension`.}
         standings: {type: boolean, description: "The reward is won in the overall standings. Not with `dimension`, `league` or `min_score`."}

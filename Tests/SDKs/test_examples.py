@@ -200,6 +200,7 @@ class Documents(Reader):
         # Ann claims silver behind a cheater, whose ban then earns her gold.
         if method == "POST" and route.endswith("/clock"):
             self.submit("cup", "cheat", 999)
+            self.submit("cup", "bob", 0)
         if route.endswith("/upgrade"):
             self.ask("PUT", "/v1/leaderboards/cup/hidden/cheat")
         if route.endswith("{user}/attachment"):

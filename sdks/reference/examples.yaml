@@ -163,6 +163,23 @@ Results:
     javascript: "await laurel.leaderboard('cup').confirm({ window: 'weekly', season: '2026-W47' })"
     python: laurel.leaderboard("cup").confirm(window="weekly", season="2026-W47")
 Rewards:
+  listWinners:
+    id: cup
+    query: window=weekly
+    javascript: "const { state, winners } = await laurel.leaderboard('cup').winners({ window: 'weekly' })"
+    python: page = laurel.leaderboard("cup").winners(window="weekly")
+    csharp: var page = await laurel.Leaderboard("cup").WinnersAsync("weekly");
+    swift: 'let page = try await laurel.leaderboard("cup").winners(window: "weekly")'
+  claimPrizes:
+    bash: |
+      curl -X POST "$LAUREL/v1/leaderboards/cup/winners/bob/claim?window=weekly&season=2026-W47" -H "X-Api-Key: $LAUREL_KEY" \
+        -H "Idempotency-Key: payout-80"
+    javascript: |
+      const { prizes } = await laurel.leaderboard('cup').claimAll('bob', { window: 'weekly', season: '2026-W47', key: 'payout-80' })
+    python: prizes = laurel.leaderboard("cup").claim_all("bob", window="weekly", season="2026-W47", key="payout-80").prizes
+    csharp: 'var claimed = await laurel.Leaderboard("cup").ClaimAllAsync("bob", "weekly", "2026-W47", key: "payout-80");'
+    swift: |
+      let claimed = try await laurel.leaderboard("cup").claimAll(user: "bob", window: "weekly", season: "2026-W47", key: "payout-80")
   listRewards:
     id: cup
     query: window=weekly

@@ -80,7 +80,7 @@ def route(method: str, path: str, example: Node) -> Iterator[str]:
     for language, write in WRITERS.items():
         yield f"```{language}\n{example.get(language, write(request)).strip()}\n```"
     for place, heading in [("query", "parameter"), ("header", "header")]:
-        chosen = [each for each in map(resolved, operation.get("parameters", [])) if each["in"] == place]
+        chosen = [each for each in map(resolved, operation.get("parameters", [])) if each["in"] == place and "x-old-spelling" not in each]
         yield table(heading, [row(each["name"], each["schema"], each.get("required", False), each["description"]) for each in chosen])
     if "requestBody" in operation:
         yield from content("Body", operation["requestBody"])

@@ -35,7 +35,7 @@ BEFORE = {name: steps.split() for names, steps in {
     "clearLeaderboard": "submitScores", "undoClear": "clearLeaderboard", "unsetLevel clearLevel": "setLevel",
     "removeEntry eraseUser endSeason strikeScore decideReview markInboxRead": "submitScores",
     "restoreScore": "submitScores strikeScore",
-    "claimReward confirmResult": "submitScores endSeason",
+    "claimPrizes claimReward confirmResult": "submitScores endSeason",
     "releaseSets": "adoptSets", "showUser": "hideUser", "showUserEverywhere": "hideUserEverywhere", "resetName": "setName",
     "dropReplay adoptReplay": "startReplay", "undoReplay": "startReplay adoptReplay", "leaveGroup": "joinGroup",
     "grantAttempts": "joinTournament", "retireDeviceKeys": "rotateDeviceKey", "unblockUser": "blockUser",
@@ -48,7 +48,7 @@ BEFORE = {name: steps.split() for names, steps in {
 # Those that precede only the first repetition.
 FIRST = {"getReceipt": ["submitScores"], "getAttachment": ["submitScores"], "getReplay": ["startReplay"], "getProfile": ["setName"],
          **{name: ["submitScores", "setFollowing"] for name in ("rankFriends", "getInbox")},
-         **{name: ["endSeason"] for name in ("getResult", "listRewards", "listErasedPlaces")}}
+         **{name: ["endSeason"] for name in ("getResult", "listWinners", "listRewards", "listErasedPlaces")}}
 # The parameter that names an operation's result.
 RESULTS = {"createKey": "key", "rotateKey": "key", "addMember": "member", "inviteMember": "invitation", "createToken": "token",
            "rotateToken": "token", "createProject": "project", "createEndpoint": "endpoint", "createCircle": "circle",
@@ -209,9 +209,9 @@ class Repetition:
             case "endSeason":
                 self.known["season"] = tenant.require("GET", f"/v1/leaderboards/{self.board}/top?window=weekly")["season"]
                 extra = {"window": "weekly", "season": self.known["season"]}
-            case "claimReward" | "confirmResult":
+            case "claimPrizes" | "claimReward" | "confirmResult":
                 extra = {"window": "weekly", "season": known["season"]}
-            case "listRewards" | "getResult" | "listErasedPlaces" | "listResets":
+            case "listWinners" | "listRewards" | "getResult" | "listErasedPlaces" | "listResets":
                 extra = {"window": "weekly"}
             case "watchLeaderboards":
                 extra = {"board": self.board}

@@ -22,7 +22,7 @@ SCOPES = {
     "publishable": {"createSession"},
     "read": {"ranks", "makeTicket"},
     "write": {"submitScores", "submitAtomically", "uploadScores", "getReceipt", "joinTournament", "claimReward", "joinGroup", "leaveGroup",
-              "setName", "startRun"},
+              "claimPrizes", "setName", "startRun"},
     "admin": {"listHidden", "listHiddenEverywhere", "getRules", "listReviews", "listReplays", "getReplay", "getResult", "listScores",
               "listErasedPlaces",
               "listStrikes", "exportUser", "listDeletedLeaderboards", "listAdoptions", "listDevices", "listDeviceKeys",
@@ -216,9 +216,9 @@ class PublicRoutes:
                 self.project.ask("POST", f"{board.path}/replays/{known['replay']()}/adopt")
             case "endSeason":
                 extra = {"window": "weekly", "season": self.season(board, "current")}
-            case "listRewards" | "getResult" | "listErasedPlaces" | "listResets":
+            case "listWinners" | "listRewards" | "getResult" | "listErasedPlaces" | "listResets":
                 extra = {"window": "weekly"}
-            case "claimReward" | "upgradeClaim" | "confirmResult":
+            case "claimPrizes" | "claimReward" | "upgradeClaim" | "confirmResult":
                 extra = {"window": "weekly", "season": self.season(board, "previous")}
                 if board.id == "contest":
                     rewards = f"{board.path}/rewards?window=weekly"

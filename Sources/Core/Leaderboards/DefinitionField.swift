@@ -7,6 +7,7 @@ package enum DefinitionField: String, CaseIterable, Sendable {
     case builds, tournament, rewards
     case claimHold = "hold_claims"
     case groups, standings, runs
+    case mainRanking = "main_ranking"
 
     /// A stored property of a definition.
     package struct Property {
@@ -42,6 +43,7 @@ package enum DefinitionField: String, CaseIterable, Sendable {
         case .groups: [Property(\.contest.groups)]
         case .standings: [Property(\.contest.standings)]
         case .runs: [Property(\.contest.runs)]
+        case .mainRanking: [Property(\.contest.mainRanking)]
         }
     }
 

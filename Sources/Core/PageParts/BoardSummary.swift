@@ -6,6 +6,8 @@ package struct BoardSummary: Sendable {
     package let description: LeaderboardDescription
     package let page: Page
     package let board: BoardSelector
+    /// Differs from the page's total if its rows are clans.
+    package var playerCount: Int
 
     package init(description: LeaderboardDescription, page: Page, board: BoardSelector = BoardSelector()) {
         var page = page
@@ -13,7 +15,7 @@ package struct BoardSummary: Sendable {
             // Sums of different numbers of levels can't be compared.
             page.entries.removeAll { $0.score.value(1) != levelCount }
         }
-        (self.description, self.page, self.board) = (description, page, board)
+        (self.description, self.page, self.board, playerCount) = (description, page, board, page.total)
     }
 
     package var id: String { description.key.id }
@@ -24,6 +26,9 @@ package struct BoardSummary: Sendable {
     /// The season has ended and none follows it, as with a past event.
     package func isOver(at now: Timestamp) -> Bool { end.map { $0 <= now } ?? false }
     package var leader: Entry? { page.entries.first }
+
+    /// What a row is.
+    package var rowNoun: String { board.clanDimension == nil ? "player" : "clan" }
 
     /// A sorted set's definition doesn't say which score is better, but the order of its page does.
     package var isAscending: Bool {

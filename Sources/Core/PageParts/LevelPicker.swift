@@ -58,19 +58,12 @@ package struct LevelPicker: Sendable {
 extension BoardSelector {
     /// The parameter `level` of a page's address: `overall`, `any`, or as in `track:alps`.
     package var levelChoice: String {
-        guard let dimension, let value else { return isStandings ? "overall" : "any" }
-        return "\(dimension):\(value)"
+        dimension == nil ? "any" : isStandings ? "overall" : rankingName.text
     }
 
-    /// The ranking of the same season that a `levelChoice` names.
-    package func choosing(_ choice: String) -> Self {
-        var board = Self(window: window, season: season)
-        if choice == standings.levelChoice { return standings }
-        // By bytes, because a value may begin with a combining mark.
-        guard let colon = choice.utf8.firstIndex(of: UInt8(ascii: ":")) else { return board }
-        board.dimension = String(decoding: choice.utf8[..<colon], as: UTF8.self)
-        board.value = String(decoding: choice.utf8[colon...].dropFirst(), as: UTF8.self)
-        return board
+    /// The ranking of the same season that a `levelChoice` or a `RankingName` names. Nil for `main` and `cohort`.
+    package func choosing(_ choice: String) -> Self? {
+        choice == standings.levelChoice ? standings : selecting(named: RankingName(choice) ?? .scores)
     }
 }
 

@@ -132,6 +132,7 @@ extension Components: LeaderboardHooks {
 
     static func summarize(_ leaderboard: Leaderboard, in stored: inout StoredLeaderboard) {
         (stored.reviews, stored.runBacklog) = (leaderboard.reviewSummary, leaderboard.runBacklog?.encoded)
+        stored.hasHeldResult = leaderboard.heldSeasons != nil
     }
 }
 
@@ -150,6 +151,10 @@ extension Components: ShardHooks {
         shard.idempotencyKeys.archive.expire(at: now, retiring: &shard.checkpoints.pendingRetirements)
         shard.uploads.table.forget(before: now)
         if !shard.exports.frozen.isEmpty { shard.exports.expireExports(at: now) }
+    }
+
+    static func didLogNote(_ key: [UInt8], of leaderboard: Leaderboard, in shard: Shard) {
+        shard.results.noteChange(ofNote: key, of: leaderboard)
     }
 
     static func didChangeIndex(of shard: Shard) { shard.values.forgetLastStore() }

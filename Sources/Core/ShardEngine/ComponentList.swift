@@ -3,13 +3,12 @@ import ShardModel
 /// The one place that knows all components. The kernel sees only what `ComponentList` and its hooks declare.
 enum Components: ComponentList {
     /// An erasure keeps a player's places in results before it removes their reviews. A transaction refuses a level clear
-    /// before that drops a draft. Terms go after a closing has copied them. A hold that begins with a closing must precede
-    /// `Results`, which announces the winners.
+    /// before that drops a draft. Terms go after a closing has copied them. `Results` announces the winners, so the
+    /// rules of clans and any hold that begins with a closing must precede it.
     static let all: [any ShardComponent.Type] = [
         RedisValues.self, CrossShardTransactions.self, IdempotencyKeys.self, Uploads.self, Adoptions.self, Bans.self,
-        Levels.self, Tournaments.self, Strikes.self, OverallStandings.self, KeptPlaces.self, Results.self, Claims.self,
-        Groups.self,
-        Reviews.self,
+        Levels.self, Tournaments.self, Strikes.self, OverallStandings.self, KeptPlaces.self, Groups.self,
+        Results.self, Claims.self, Reviews.self,
         Attachments.self, AtomicSubmissions.self, Drafts.self, Exports.self, Profiles.self, PlayerAccounts.self,
         Tombstones.self, ErasureLog.self, Trash.self, DimensionValues.self, ErasureFences.self, LargeSnapshots.self,
         Follows.self, Circles.self, Inboxes.self, VerifiedRuns.self, RunTickets.self,
@@ -25,7 +24,7 @@ enum Components: ComponentList {
     /// Runs come before a closing, which may wait for them. What removes entries follows it, so that they stay in the season.
     private static let workOfRankings: [any TimedWork.Type] = [
         DraftExpiry.self, OverdueSearch.self, ReviewedResults.self, RunExpiry.self, ResultRelease.self, RunChecks.self,
-        SeasonClosing.self, LevelPasses.self, TicketExpiry.self, LevelClearing.self, EntryExpiry.self,
-        SeasonCleanup.self,
+        SeasonClosing.self, LevelPasses.self, ResultConclusion.self, TicketExpiry.self, LevelClearing.self,
+        EntryExpiry.self, SeasonCleanup.self,
     ]
 }

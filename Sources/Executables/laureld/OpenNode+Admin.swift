@@ -153,7 +153,10 @@ extension OpenNode {
         hooks.history?.areScoresPaused = { [directory = control.directory] in directory.areScoresPaused(in: $0) }
         hooks.webhooks = history.map {
             WebhookHooks($0.store, rules: webhookRules) { project, leaderboard, endpoint in
-                try await service.seasonEnd(ofProject: project, leaderboard, at: SystemClock().now()) {
+                let asResult = endpoint.types.contains("result.settled")
+                return try await service.seasonEnd(
+                    ofProject: project, leaderboard, at: SystemClock().now(), asResult: asResult
+                ) {
                     endpoint.includes(leaderboard: $0) && (!endpoint.isVerifier || $1.contest.runs != nil)
                 }
             }

@@ -176,6 +176,19 @@ extension OpenNode {
         return runSender
     }
 
+    /// Each node does this for its own shards. Nil without a mail server.
+    var heldResultWatch: (any Service)? {
+        guard let warnings else { return nil }
+        let (node, directory, watch) = (node, control.directory, HeldResultWatch(of: service, to: warnings))
+        let job = PeriodicJob(
+            "held result mail", every: .seconds(60), state: HeldResultWatch.Mailed(), logger: context.logger
+        ) { mailed in
+            let listed = await node.ownHeldResults().filter { directory.openProject($0.leaderboard.project) != nil }
+            try await watch.look(at: listed, &mailed, now: SystemClock().now())
+        }
+        return awaited(job, in: .runs)
+    }
+
     /// Nil without a mail server.
     var warnings: WarningMailer? {
         mailer.map { WarningMailer($0, store: control.store, logger: context.logger, dashboardURL: dashboardURL) }

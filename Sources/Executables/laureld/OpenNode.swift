@@ -161,7 +161,8 @@ struct OpenNode {
         services += Self.named(databaseJobs + historyJobs + retentionJobs + accessJobs + usageJobs(reporter, usage))
         services += Self.named([settler, crossingFinisher, history == nil ? nil : backpressure, try subscriptionJob()])
         let demonstration = try await demonstrationService(isResponsible: isResponsible)
-        services += Self.named([mailer.map { awaited($0.job, in: .deliveries) }, runSender, liveBoards, demonstration])
+        let mailing: [(any Service)?] = [mailer.map { awaited($0.job, in: .deliveries) }, heldResultWatch]
+        services += Self.named(mailing + [runSender, liveBoards, demonstration])
         let (http, redis) = (httpServer(), redisServer())
         let (admin, dashboard) = try adminServers(anomalies)
         let servers = [

@@ -23,7 +23,7 @@ package struct EventPublisher: Sendable {
     private static let backlogPageCount = 4
 
     package init(_ history: any History, to outlet: any EventOutlet, withLevels: Bool = false, logger: Logger) {
-        types = Set(EventType.listed.filter { withLevels || !$0.isOptIn })
+        types = Set(EventType.listed.filter { withLevels || !$0.isOnLevels })
         self.history = history
         self.outlet = outlet
         self.logger = logger

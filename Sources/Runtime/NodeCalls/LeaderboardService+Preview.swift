@@ -7,9 +7,11 @@ extension LeaderboardService {
     ///
     /// - Parameter id: nil for the project's first leaderboard that has seasons, or else for its first one
     /// - Parameter fits: narrows that choice by ID and definition, unless no leaderboard would be left
+    /// - Parameter asResult: makes it `result.settled` instead of `season.closed`, if the leaderboard has seasons
     /// - Returns: nil if there is no such leaderboard
     package func seasonEnd(
-        ofProject project: String, _ id: String?, at now: Timestamp, fits: (String, LeaderboardDefinition) -> Bool
+        ofProject project: String, _ id: String?, at now: Timestamp, asResult: Bool,
+        fits: (String, LeaderboardDefinition) -> Bool
     ) async throws(ServiceError) -> EventDocument? {
         let chosen: LeaderboardDescription?
         if let id {
@@ -22,12 +24,18 @@ extension LeaderboardService {
             chosen = known.first { $0.definition.usualBoard.window != nil } ?? known.first
         }
         guard let key = chosen?.key, let board = chosen?.definition.usualBoard else { return nil }
+        func event(_ type: EventType, _ content: FeedEvent.Content) -> EventDocument {
+            let id = EventID(shard: ShardID(0), record: 0, operation: 0, type: type, board: 0, chain: 0)
+            return EventDocument(FeedEvent(id: id, at: now, key: key, content: content))
+        }
+        if asResult, board.window != nil {
+            return event(.resultSettled, .resultSettled(try await resultPreview(of: key, board)))
+        }
         let request = PageRequest.from(offset: 0, limit: FeedEvent.End.firstCountMax)
         let page = try await self.page(key, board, request, ReadOptions()).value
         let end = FeedEvent.End(
             window: board.window ?? "all-time", season: page.season ?? "test", entryCount: page.total, content: .zero,
             first: page.entries)
-        let id = EventID(shard: ShardID(0), record: 0, operation: 0, type: .seasonClosed, board: 0, chain: 0)
-        return EventDocument(FeedEvent(id: id, at: now, key: key, content: .seasonClosed(end)))
+        return event(.seasonClosed, .seasonClosed(end))
     }
 }

@@ -154,6 +154,7 @@ final class GatewayResponder: Sendable {
         var match = match
         if match.mayNameLogin || query[.user] != nil { try await resolveUser(&match, &query, inquiry) }
         if inquiry.caller.viewer != nil, match.route.scope == .read { try await concealUser(&match, &query, inquiry) }
+        if query[.ranking] != nil { query = try await resolvingRanking(query, inquiry, match) }
         return try await match.route.handle(reader(for: inquiry, match, query), inquiry, match, query)
     }
 

@@ -24,6 +24,7 @@ struct ChatReporter {
     private static let quietCountMin = 5
     private static let pauseCountMax = 120
     private static let rowCountMax = 100
+    private static let levelCountMax = 5
     private static let historyPageCountMax = 10
 
     let chat: Message.Chat
@@ -45,7 +46,7 @@ struct ChatReporter {
 
     /// Throws if the leaderboard or the history is unavailable.
     func verdict() async throws -> Verdict {
-        if let reason = Announcement.reasonToSkip(data) { return .skip(reason: reason) }
+        if let reason = Announcement.reasonToSkip(type: delivery.type, data) { return .skip(reason: reason) }
         guard let description = try await unlessRefused({ try await leaderboards.describe(key) }) else {
             return .skip(reason: "the leaderboard was deleted")
         }
@@ -55,9 +56,15 @@ struct ChatReporter {
         var verdict = Verdict.post(announcement)
         switch delivery.type {
         case EventType.leaderChanged.name, EventType.levelLeaderChanged.name, TopEntry.type, TopEntry.levelType:
+            let isOnLevel = data["value"] != nil
+            if definition.isDecidedOnLevels(in: board.window) {
+                if !isOnLevel { return .skip(reason: "the ranking mixes levels") }
+            } else if isOnLevel, !chat.types.contains(delivery.type) {
+                return .skip(reason: "levels don't decide this leaderboard")
+            }
             verdict = try await checkRank(announcement, definition)
-        case EventType.seasonClosed.name, EventType.seasonSettled.name:
-            return try await checkResult(announcement, definition)
+        case EventType.seasonClosed.name, EventType.seasonSettled.name, EventType.resultSettled.name:
+            return try await checkResult(announcement, description)
         default: break
         }
         guard case .post = verdict, try await isFromOtherCopy(than: description) else { return verdict }
@@ -147,41 +154,73 @@ struct ChatReporter {
         return false
     }
 
-    private func checkResult(_ announcement: Announcement, _ definition: LeaderboardDefinition) async throws -> Verdict
+    private func checkResult(_ announcement: Announcement, _ leaderboard: LeaderboardDescription) async throws
+        -> Verdict
     {
         var announcement = announcement
-        let question = ResultQuestion(key, board, user: nil, offset: 0, limit: Self.rowCountMax)
-        let result = try await unlessRefused { try await leaderboards.answer(question) }
-        let isTest = data["test"] != nil
-        // The event's podium may never have been confirmed, and may name a player who was banned since.
-        if !isTest, result == nil || result?.state == .open || result?.closedAt == nil && result?.places == [] {
-            return .skip(reason: "the season's scores were removed")
-        }
-        if delivery.type == EventType.seasonClosed.name, !isTest {
-            if let cause = result?.settlement?.cause, cause != .closing {
-                return .skip(reason: "a later message has the final results")
+        let result = try await result(in: board)
+        let later = Verdict.skip(reason: "a later message has the final results")
+        if data["test"] == nil {
+            // The event's podium may never have been confirmed, and may name a player who was banned since.
+            guard let result, result.state != .open, result.closedAt != nil || !result.places.isEmpty else {
+                return .skip(reason: "the season's scores were removed")
             }
-            if result?.state == .held {
+            if delivery.type == EventType.seasonClosed.name, result.state == .held {
                 announcement.podium = .held
                 return .post(announcement)
             }
+            // The older events stand in while nodes of 0.3.0 keep `result.settled` from being made.
+            if delivery.type != EventType.resultSettled.name, leaderboards.clusterSupports(revision: 4) { return later }
+            if delivery.type == EventType.seasonClosed.name, result.settlement?.cause ?? .closing != .closing {
+                return later
+            }
         }
-        if let result, !isTest, result.places.allSatisfy({ $0.cohort == nil }) {
-            let found = try await names.publicNames(of: result.places.map(\.user), in: key.project)
-            announcement.podium = .places(result.places, names: found, isComplete: result.next == nil)
-        }
-        if let rule = definition.contest.groups.first {
-            let groups = BoardSelector(window: board.window, season: board.season, dimension: rule.dimension)
+        if let podium = try await podium(of: leaderboard.definition, result) { announcement.podium = podium }
+        return .post(announcement)
+    }
+
+    /// The first places of the main ranking, as they are now. Nil if only the event has them.
+    private func podium(of definition: LeaderboardDefinition, _ whole: SeasonResult?) async throws
+        -> Announcement.Podium?
+    {
+        guard
+            let main = data.string(at: "ranking").flatMap(RankingName.init) ?? definition.mainRanking(in: board.window)
+        else { return try await levelLeaders() }
+        let ranking = board.selecting(named: main) ?? board
+        if let dimension = ranking.clanDimension {
+            let groups = BoardSelector(window: board.window, season: board.season, dimension: dimension)
             let question = GroupQuestion(key, groups, offset: 0, limit: Self.rowCountMax)
             if let page = try await unlessRefused({ try await leaderboards.answer(question) }), page.total > 0 {
-                announcement.podium = .groups(page)
+                return .groups(page)
             }
-        } else if let result, result.places.contains(where: { $0.cohort != nil }) {
-            let winners = result.places.filter { $0.rank == 1 }
-            let found = try await names.publicNames(of: winners.map(\.user), in: key.project)
-            announcement.podium = .cohorts(winners: winners, names: found, isComplete: result.next == nil)
         }
-        return .post(announcement)
+        guard let result = ranking.rewardScope.isOnLevels ? try await result(in: ranking) : whole else { return nil }
+        let hasCohorts = result.places.contains { $0.cohort != nil }
+        let places = hasCohorts ? result.places.filter { $0.rank == 1 } : result.places
+        let (found, isComplete) = (
+            try await names.publicNames(of: places.map(\.user), in: key.project), result.next == nil
+        )
+        if ranking.isStandings { return .totals(places, names: found, isComplete: isComplete) }
+        return hasCohorts
+            ? .cohorts(winners: places, names: found, isComplete: isComplete)
+            : .places(places, names: found, isComplete: isComplete)
+    }
+
+    private func levelLeaders() async throws -> Announcement.Podium? {
+        var query = LevelQuery(limit: Self.rowCountMax)
+        (query.window, query.season) = (board.window, board.season)
+        guard let page = try await unlessRefused({ try await leaderboards.answer(LevelsQuestion(key, query)) }) else {
+            return nil
+        }
+        let all = page.rows.compactMap { row in page.record(of: row).map { (title: row.level.label, leader: $0) } }
+        let first = Array(all.prefix(Self.levelCountMax))
+        let found = try await names.publicNames(of: first.map(\.leader.user), in: key.project)
+        return .levels(first, names: found, isComplete: !page.hasMore && first.count == all.count)
+    }
+
+    private func result(in ranking: BoardSelector) async throws -> SeasonResult? {
+        let question = ResultQuestion(key, ranking, user: nil, offset: 0, limit: Self.rowCountMax)
+        return try await unlessRefused { try await leaderboards.answer(question) }
     }
 
     /// Nil if the leaderboard or ranking doesn't exist.

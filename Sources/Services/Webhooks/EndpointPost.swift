@@ -190,7 +190,7 @@ final class EndpointPost: Sendable {
             return .unsent("The event isn't kept any longer.", isFinal: true)
         }
         let chat = ChatService(endpoint.format).map {
-            Message.Chat(service: $0, delivery: delivery, topCount: endpoint.topCount)
+            Message.Chat(service: $0, delivery: delivery, topCount: endpoint.topCount, types: endpoint.types)
         }
         let isTestRun = delivery.type == WebhookEndpoint.runType
         var answer = try await messenger.send(

@@ -37,6 +37,8 @@ struct Message: Sendable {
         let service: ChatService
         let delivery: Delivery
         let topCount: Int
+        /// Those that the endpoint has asked for.
+        let types: [String]
     }
 
     var url: String

@@ -199,6 +199,9 @@ enum HistorySchema {
     /// Whether a row may list the first places of a season. Queries repeat it too.
     static let isEnding = "type IN ('e', 'f', 'F', 'G')"
 
+    /// Whether a row lists a season's winners. It has an index of its own, since older volumes keep theirs.
+    static let isResult = "type = 'R'"
+
     /// Whether a row may name a former leader. Queries repeat it too.
     static let isLead = "type IN ('l', 'L')"
 
@@ -230,6 +233,7 @@ enum HistorySchema {
             "CREATE INDEX history_news_\(number) ON history_events_\(number) (project, turn, number) WHERE \(isNews)",
             // Each erasure searches these. Volumes of 0.2.0 lack both indexes, and use the one above.
             "CREATE INDEX history_endings_\(number) ON history_events_\(number) (project, at) WHERE \(isEnding)",
+            "CREATE INDEX history_results_\(number) ON history_events_\(number) (project, at) WHERE \(isResult)",
             """
             CREATE INDEX history_leads_\(number) ON history_events_\(number) (project, \(tail(of: "details")))
                 WHERE \(isLead)

@@ -198,11 +198,14 @@ extension SQLConnection {
     /// Removes a person from the first places of ended seasons, and from their successors' events.
     private func forget(_ user: ErasedUser, in volume: Int64) throws(SQLError) {
         let name = EventDocument.text(of: user.name)
-        let rows = try run(
-            "SELECT turn, number, details FROM history_events_\(volume)"
-                + " WHERE project = $1 AND \(HistorySchema.isEnding) AND \(HistorySchema.isNews)"
-                + " AND details LIKE $2 ESCAPE '\\' AND at <= $3",
-            .text(user.project), .text(user.mentionPattern), user.timeLimit)
+        func mentions(among kind: String) throws(SQLError) -> [SQLRow] {
+            try run(
+                "SELECT turn, number, details FROM history_events_\(volume)"
+                    + " WHERE project = $1 AND \(kind) AND \(HistorySchema.isNews)"
+                    + " AND details LIKE $2 ESCAPE '\\' AND at <= $3",
+                .text(user.project), .text(user.mentionPattern), user.timeLimit)
+        }
+        let rows = try mentions(among: HistorySchema.isEnding) + mentions(among: HistorySchema.isResult)
         let leads = try run(
             "SELECT turn, number, details FROM history_events_\(volume)"
                 + " WHERE project = $1 AND \(HistorySchema.isLead) AND \(HistorySchema.isNews)"

@@ -39,7 +39,8 @@ extension EventDocument {
 
     private var placedUsers: [String] {
         if type.isLead { return (parsedDetails?["previous_leader"]?.string(at: "user")).map { [$0] } ?? [] }
-        guard [.seasonClosed, .seasonSettled, .levelSettled, .standingsSettled].contains(type) else { return [] }
+        let endings: [EventType] = [.seasonClosed, .seasonSettled, .levelSettled, .standingsSettled, .resultSettled]
+        guard endings.contains(type) else { return [] }
         // Building a tree of the details would cost more than reading and sending the event.
         var object = "{\(details)}"
         return object.withUTF8 { text -> [String] in
@@ -50,11 +51,17 @@ extension EventDocument {
 }
 
 extension JSONScanner {
-    /// The `user` of each element of the member `first`.
+    /// The `user` of each element of the members `first` and `winners`.
     fileprivate mutating func placedUsers() throws(JSONError) -> [String] {
-        var (users, isFirstMember, isFirstPlace) = ([String](), true, true)
+        var isFirst = true
         try beginObject()
-        guard try skip(toMember: "first", &isFirstMember) else { return [] }
+        guard try skip(toMember: "first", &isFirst) else { return [] }
+        let first = try usersOfRows()
+        return try skip(toMember: "winners", &isFirst) ? first + usersOfRows() : first
+    }
+
+    private mutating func usersOfRows() throws(JSONError) -> [String] {
+        var (users, isFirstMember, isFirstPlace) = ([String](), true, true)
         try beginArray()
         while try nextElement(&isFirstPlace) {
             isFirstMember = true

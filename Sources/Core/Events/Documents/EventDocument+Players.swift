@@ -7,7 +7,7 @@ extension EventType {
         case .scoreChanged, .scoreKept, .entryRemoved, .entryExpired, .rewardClaimed, .groupChanged: true
         case .rewardUpgraded: true
         case .levelRewardClaimed, .levelRewardUpgraded, .standingsRewardClaimed, .standingsRewardUpgraded: true
-        case .levelSettled, .standingsSettled: false
+        case .levelSettled, .standingsSettled, .resultSettled: false
         case .scoreStruck, .scoreRestored, .seasonSettled, .reviewOpened: false
         // A hidden player never becomes the leader, and would notice that the event is missing.
         case .leaderChanged, .levelLeaderChanged: false

@@ -83,13 +83,14 @@ extension EventDocument {
             return String(decoding: details.utf8.dropLast(ending.count), as: UTF8.self)
         }
         let document = Array("{\(details)}".utf8).withUnsafeBytes { try? JSONValue($0) }
-        guard case .object(var members)? = document, let index = members.firstIndex(where: { $0.name == "first" }),
-            case .array(let first) = members[index].value
-        else { return nil }
-        let others = first.filter { $0["user"] != .string(user) }
-        guard others.count < first.count else { return nil }
-        members[index].value = .array(others)
-        return String(JSONValue.object(members).description.dropFirst().dropLast())
+        guard case .object(var members)? = document else { return nil }
+        var isMentioned = false
+        for index in members.indices where ["first", "winners"].contains(members[index].name) {
+            guard case .array(let rows) = members[index].value else { continue }
+            let others = rows.filter { $0["user"] != .string(user) }
+            if others.count < rows.count { (members[index].value, isMentioned) = (.array(others), true) }
+        }
+        return isMentioned ? String(JSONValue.object(members).description.dropFirst().dropLast()) : nil
     }
 }
 
@@ -165,6 +166,7 @@ extension JSONWriter {
                 }
             }
         case .seasonSettled(let settled): members(of: settled)
+        case .resultSettled(let result): members(of: result, on: event.key.id)
         case .upgrade(_, let season, let upgrade):
             member("window", upgrade.claim.reward.window)
             member("season", season)
@@ -195,6 +197,10 @@ extension JSONWriter {
 
     package mutating func members(of claim: Claim) {
         members(of: claim.reward.scope)
+        prizeMembers(of: claim)
+    }
+
+    mutating func prizeMembers(of claim: Claim) {
         member("reward", claim.reward.name)
         member("rank", claim.rank)
         name("prize")

@@ -25,7 +25,7 @@ package enum EventTable {
                 TableCell.text(event.user ?? ""),
             ]
             + dataColumns(withName).map { name in cell(details?[name] ?? details?[name + "s"]) }
-        if withLevel { cells.append(event.type.isOptIn ? level(in: details) : "") }
+        if withLevel { cells.append(event.type.isOnLevels ? level(in: details) : "") }
         return cells.joined(separator: ",") + "\r\n"
     }
 

@@ -10,7 +10,53 @@ extension JSONWriter {
         member("settled_by", settled.settlement.cause.name)
         member("players", settled.playerCount)
         name("first")
-        array(settled.first) { writer, winner in
+        places(settled.first)
+    }
+
+    mutating func members(of result: SettledResult, on leaderboard: String) {
+        let settled = result.season
+        member("window", settled.window)
+        member("season", settled.season)
+        member("settled_by", settled.settlement.cause.name)
+        member("players", settled.playerCount)
+        member("ranking", result.mainRanking?.text)
+        name("first")
+        if result.clans.isEmpty {
+            places(settled.first)
+        } else {
+            array(result.clans) { writer, clan in writer.object { $0.members(of: clan) } }
+        }
+        name("winners")
+        array(result.winners) { writer, winner in
+            writer.object {
+                $0.member("user", EventDocument.text(of: winner.user))
+                $0.members(of: winner)
+            }
+        }
+        member("more", result.hasMoreWinners)
+        let id = leaderboard.percentEncoded(keeping: ".")
+        let season = settled.season.percentEncoded(keeping: ".:")
+        member("winners_path", "/v1/leaderboards/\(id)/winners?window=\(settled.window)&season=\(season)")
+    }
+
+    /// All but the player.
+    package mutating func members(of winner: WinnerPage.Winner) {
+        member("ranking", winner.ranking.text)
+        if let league = winner.league { member("league", league) }
+        if let clan = winner.clan { member("group", String(decoding: clan, as: UTF8.self)) }
+        if let value = winner.score { score(value) }
+        prizeMembers(of: winner.claim)
+    }
+
+    package mutating func members(of group: GroupPage.Group) {
+        member("rank", group.rank)
+        member("group", String(decoding: group.name, as: UTF8.self))
+        score(group.score)
+        member("members", group.memberCount)
+    }
+
+    private mutating func places(_ first: [SettledSeason.Winner]) {
+        array(first) { writer, winner in
             writer.object {
                 $0.member("rank", winner.rank)
                 $0.member("user", EventDocument.text(of: winner.user))
@@ -28,6 +74,7 @@ extension JSONWriter {
             member("dimension", dimension)
             member("value", value)
         case .standings: member("standings", true)
+        case .clans: member("ranking", scope.name.text)
         }
     }
 

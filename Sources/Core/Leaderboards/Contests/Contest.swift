@@ -9,6 +9,8 @@ package struct Contest: Hashable, Sendable {
     package var claimHold: ClaimHold?
     package var standings: StandingsRule?
     package var runs: RunRule?
+    /// Nil if it follows from the other rules.
+    package var mainRanking: RankingName?
 
     package init() {}
 
@@ -24,6 +26,7 @@ package struct Contest: Hashable, Sendable {
         check.expectDifferent(groups.map(\.dimension), at: "groups")
         standings?.check(&check)
         runs?.check(&check)
+        mainRanking?.check(&check)
         return check.problems
     }
 }

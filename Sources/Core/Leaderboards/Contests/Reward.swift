@@ -17,6 +17,8 @@ package struct Reward: Hashable, Sendable {
     package var value: String?
     /// Whether it is won in the overall standings.
     package var isForStandings = false
+    /// The dimension of a `GroupRule`, if clans win it for each of their members.
+    package var clans: String?
 
     package init(name: String, window: String) {
         self.name = name

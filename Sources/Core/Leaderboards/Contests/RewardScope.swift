@@ -3,6 +3,7 @@ package enum RewardScope: Hashable, Sendable {
     case leaderboard
     case level(dimension: String, value: String)
     case standings
+    case clans(dimension: String)
 
     /// Values are equal only if their bytes are, like those of levels.
     package static func == (left: Self, right: Self) -> Bool {
@@ -10,7 +11,25 @@ package enum RewardScope: Hashable, Sendable {
         case (.leaderboard, .leaderboard), (.standings, .standings): true
         case (.level(let name, let value), .level(let otherName, let other)):
             name == otherName && value.utf8.elementsEqual(other.utf8)
+        case (.clans(let name), .clans(let otherName)): name == otherName
         default: false
+        }
+    }
+
+    /// Whether its entries are those of levels, or derived from them.
+    package var isOnLevels: Bool {
+        switch self {
+        case .leaderboard, .clans: false
+        case .level, .standings: true
+        }
+    }
+
+    package var name: RankingName {
+        switch self {
+        case .leaderboard: .scores
+        case .level(let dimension, let value): .value(dimension: dimension, value)
+        case .standings: .standings
+        case .clans(let dimension): .clans(by: dimension)
         }
     }
 }
@@ -19,6 +38,7 @@ extension Reward {
     /// The value is empty for a reward that is won on each level.
     package var scope: RewardScope {
         if let dimension { return .level(dimension: dimension, value: value ?? "") }
+        if let clans { return .clans(dimension: clans) }
         return isForStandings ? .standings : .leaderboard
     }
 
@@ -43,7 +63,15 @@ extension Reward {
             }
         }
         if league != nil, scope != .leaderboard {
-            check.fail("\(field).league", "invalid_value", "Levels and overall standings have no leagues.")
+            check.fail("\(field).league", "invalid_value", "Levels, standings and clans have no leagues.")
+        }
+        if let clans {
+            if dimension != nil || isForStandings {
+                check.fail(field, "invalid_value", "A reward is won in one ranking.")
+            }
+            if !definition.contest.groups.contains(where: { $0.dimension == clans }) {
+                check.fail("\(field).ranking", "invalid_value", "This leaderboard doesn't rank these clans.")
+            }
         }
         guard isForStandings else { return }
         if dimension != nil { check.fail(field, "invalid_value", "Give either dimension or standings.") }
@@ -58,7 +86,7 @@ extension Reward {
 
 extension [Reward] {
     /// Whether any is won on a level or in the overall standings.
-    package var involveLevels: Bool { contains { $0.scope != .leaderboard } }
+    package var involveLevels: Bool { contains(where: \.scope.isOnLevels) }
 
     /// Those that can be won in a ranking, each naming its level.
     package func won(in scope: RewardScope) -> [Reward] {

@@ -3,7 +3,21 @@ package import Leaderboards
 extension BoardSelector {
     /// Meaningless for a dimension that describes players.
     package var rewardScope: RewardScope {
-        isStandings ? .standings : dimension.map { .level(dimension: $0, value: value ?? "") } ?? .leaderboard
+        if let clanDimension { return .clans(dimension: clanDimension) }
+        return isStandings ? .standings : dimension.map { .level(dimension: $0, value: value ?? "") } ?? .leaderboard
+    }
+
+    package var rankingName: RankingName { rewardScope.name }
+
+    /// The same season in a named ranking. Nil if the name needs the definition or a player to be resolved.
+    package func selecting(named name: RankingName) -> BoardSelector? {
+        switch name {
+        case .main, .cohort: nil
+        case .scores: selecting(.leaderboard)
+        case .standings: standings
+        case .clans(let dimension): clans(by: dimension ?? RankingName.clanDimension)
+        case .value(let dimension, let value): selecting(.level(dimension: dimension, value: value))
+        }
     }
 
     /// The same season in another ranking.
@@ -12,6 +26,7 @@ extension BoardSelector {
         case .leaderboard: BoardSelector(window: window, season: season)
         case .level(let name, let value): BoardSelector(window: window, season: season, dimension: name, value: value)
         case .standings: BoardSelector(window: window, season: season).standings
+        case .clans(let dimension): clans(by: dimension)
         }
     }
 }
@@ -19,22 +34,28 @@ extension BoardSelector {
 extension RewardScope {
     package var eventTypes: (settled: EventType, claimed: EventType, upgraded: EventType) {
         switch self {
-        case .leaderboard: (.seasonSettled, .rewardClaimed, .rewardUpgraded)
+        case .leaderboard, .clans: (.seasonSettled, .rewardClaimed, .rewardUpgraded)
         case .level: (.levelSettled, .levelRewardClaimed, .levelRewardUpgraded)
         case .standings: (.standingsSettled, .standingsRewardClaimed, .standingsRewardUpgraded)
         }
     }
 }
 
-/// u8 0 for the leaderboard, 2 for the standings, or 1 followed by the level's dimension and value as runs.
+/// u8 0 for the leaderboard, 2 for the standings, 1 followed by the level's dimension and value as runs, or 3 followed by
+/// the clans' dimension.
 extension RewardScope: ByteCoded {
     package func write(to writer: inout ByteWriter) {
-        guard case .level(let dimension, let value) = self else {
-            return writer.write(UInt8(self == .standings ? 2 : 0))
+        switch self {
+        case .leaderboard: writer.write(UInt8(0))
+        case .level(let dimension, let value):
+            writer.write(UInt8(1))
+            writer.writeRun(dimension)
+            writer.writeRun(value)
+        case .standings: writer.write(UInt8(2))
+        case .clans(let dimension):
+            writer.write(UInt8(3))
+            writer.writeRun(dimension)
         }
-        writer.write(UInt8(1))
-        writer.writeRun(dimension)
-        writer.writeRun(value)
     }
 
     package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
@@ -42,6 +63,7 @@ extension RewardScope: ByteCoded {
         case 0: self = .leaderboard
         case 1: self = .level(dimension: try reader.readString(), value: try reader.readString())
         case 2: self = .standings
+        case 3: self = .clans(dimension: try reader.readString())
         default: throw .invalid("scope of a reward")
         }
     }

@@ -4,27 +4,29 @@ package import Leaderboards
 // Later options extend a flag, so rules without them keep their bytes and older versions reject rules with them:
 //
 //   contest     flag of the tournament, plus twice the claim hold, plus 8 if standings follow the groups,
-//               plus 16 if the rule of runs comes last
+//               plus 16 if the rule of runs follows, plus 32 if the main ranking comes last
 //   tournament  flag for joining, plus 2 if it closes after its duration
-//   reward      flag of the league, plus 2 if a minimum score follows the prize, plus 4 if a scope comes last
+//   reward      flag of the league, plus 2 if a minimum score follows the prize, plus 4 if a scope comes last,
+//               which ends with u8 0, 1 for the standings, or 2 and the dimension of clans
 //   leagues     have no flag: with a minimum score, they begin with an empty list of names and that score
 
 extension Contest: ByteCoded {
     package func write(to writer: inout ByteWriter) {
         builds.write(to: &writer)
-        let extras: UInt8 = (standings == nil ? 0 : 4) | (runs == nil ? 0 : 8)
+        let extras: UInt8 = (standings == nil ? 0 : 4) | (runs == nil ? 0 : 8) | (mainRanking == nil ? 0 : 16)
         writer.write(flag: tournament != nil, option: (claimHold?.rawValue ?? 0) | extras)
         tournament?.write(to: &writer)
         rewards.write(to: &writer)
         groups.write(to: &writer)
         standings?.write(to: &writer)
         runs?.write(to: &writer)
+        mainRanking?.write(to: &writer)
     }
 
     package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         self.init()
         builds = try reader.readValue()
-        let (hasTournament, option) = try reader.readFlag(optionMax: 15)
+        let (hasTournament, option) = try reader.readFlag(optionMax: 31)
         guard option & 3 <= ClaimHold.allCases.count else { throw .invalid("flag") }
         claimHold = ClaimHold(rawValue: option & 3)
         if hasTournament { tournament = try Tournament(from: &reader) }
@@ -32,6 +34,7 @@ extension Contest: ByteCoded {
         groups = try reader.readValue()
         if option & 4 != 0 { standings = try StandingsRule(from: &reader) }
         if option & 8 != 0 { runs = try RunRule(from: &reader) }
+        if option & 16 != 0 { mainRanking = try RankingName(from: &reader) }
     }
 }
 
@@ -92,7 +95,8 @@ extension Reward: ByteCoded {
         guard hasScope else { return }
         writer.writeOptional(dimension)
         writer.writeOptional(value)
-        writer.write(flag: isForStandings)
+        writer.write(flag: isForStandings, option: clans == nil ? 0 : 1)
+        if let clans { writer.writeRun(clans) }
     }
 
     package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
@@ -106,7 +110,9 @@ extension Reward: ByteCoded {
         guard option & 2 != 0 else { return }
         dimension = try reader.readOptionalString()
         value = try reader.readOptionalString()
-        isForStandings = try reader.readFlag()
+        let (isForStandings, hasClans) = try reader.readFlag(optionMax: 1)
+        self.isForStandings = isForStandings
+        if hasClans == 1 { clans = try reader.readString() }
     }
 }
 
@@ -129,6 +135,16 @@ extension StandingsRule: ByteCoded {
         var values: [Int] = []
         for _ in 0..<count { values.append(try reader.readCount(atMost: Self.pointsMax)) }
         points = values
+    }
+}
+
+/// Its text as a run.
+extension RankingName: ByteCoded {
+    package func write(to writer: inout ByteWriter) { writer.writeRun(text) }
+
+    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        guard let name = Self(try reader.readString()) else { throw .invalid("ranking") }
+        self = name == .clans(by: nil) ? .clans(by: Self.clanDimension) : name
     }
 }
 

@@ -23,6 +23,8 @@ package enum EventType: Character, CaseIterable, Sendable {
     case seasonClosed = "e"
     /// The rewards of a closed season became payable.
     case seasonSettled = "f"
+    /// The same once for all its rankings, with their winners.
+    case resultSettled = "R"
     /// A season that isn't kept any longer.
     case seasonRemoved = "g"
     case leaderboardCreated = "n"
@@ -66,6 +68,7 @@ package enum EventType: Character, CaseIterable, Sendable {
         case .seasonOpened: "season.opened"
         case .seasonClosed: "season.closed"
         case .seasonSettled: "season.settled"
+        case .resultSettled: "result.settled"
         case .seasonRemoved: "season.removed"
         case .leaderboardCreated: "leaderboard.created"
         case .leaderboardChanged: "leaderboard.changed"
@@ -87,8 +90,11 @@ package enum EventType: Character, CaseIterable, Sendable {
     /// The types in event lists. Reviews go only to webhooks, because reading them needs the `admin` scope.
     package static let listed = allCases.filter { $0 != .reviewOpened }
 
-    /// Subscribers get the events of levels and standings only if they ask for them. These have capital letters.
+    /// Subscribers get the types that came after 0.2.0 only if they ask for them. These have capital letters.
     package var isOptIn: Bool { rawValue < "a" }
+
+    /// Whether it is about a level or the standings.
+    package var isOnLevels: Bool { isOptIn && self != .resultSettled }
 
     package var isLead: Bool { self == .leaderChanged || self == .levelLeaderChanged }
 

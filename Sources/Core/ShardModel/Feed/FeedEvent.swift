@@ -33,6 +33,7 @@ package struct FeedEvent: Hashable, Sendable {
         case seasonOpened(window: String, Season, isBackfill: Bool)
         case seasonClosed(End)
         case seasonSettled(SettledSeason)
+        case resultSettled(SettledResult)
         case upgrade(user: [UInt8], season: String, ClaimUpgrade)
         case seasonRemoved(window: String, season: String)
         /// The version of the definition from now on.
@@ -156,7 +157,7 @@ package struct FeedEvent: Hashable, Sendable {
         case .score(let run): run.user
         case .strike(let result): result.subject.user
         case .upgrade(let user, _, _): user
-        case .seasonSettled: nil
+        case .seasonSettled, .resultSettled: nil
         case .leader(let lead): lead.user
         case .review(let review): review.user
         case .removal(let removal): removal.user
@@ -181,6 +182,9 @@ extension FeedEvent {
         if let formerLeader, let user { return [user, formerLeader] }
         if case .seasonClosed(let end) = content { return (end.first ?? []).map(\.user) }
         if case .seasonSettled(let settled) = content { return settled.first.map(\.user) }
+        if case .resultSettled(let result) = content {
+            return result.season.first.map(\.user) + result.winners.map(\.user)
+        }
         return user.map { [$0] } ?? []
     }
 
@@ -193,6 +197,11 @@ extension FeedEvent {
         if case .seasonSettled(var settled) = content {
             settled.first.removeAll { $0.user == name }
             content = .seasonSettled(settled)
+        }
+        if case .resultSettled(var result) = content {
+            result.season.first.removeAll { $0.user == name }
+            result.winners.removeAll { $0.user == name }
+            content = .resultSettled(result)
         }
         if case .leader(var lead) = content, lead.former == name {
             lead.former = nil

@@ -17,8 +17,15 @@ package struct BoardSelector: Sendable, Hashable {
     package var isStandings: Bool { dimension == Self.standingsDimension }
     /// The standings of the same window and season.
     package var standings: Self { Self(window: window, season: season, dimension: Self.standingsDimension) }
-    /// Not a valid name, so older nodes refuse it.
+    /// Nil unless it selects the ranking of clans.
+    package var clanDimension: String? { dimension == Self.clansDimension ? value : nil }
+    /// The clans of the same window and season.
+    package func clans(by dimension: String) -> Self {
+        Self(window: window, season: season, dimension: Self.clansDimension, value: dimension)
+    }
+    /// Not valid names, so older nodes refuse them.
     private static let standingsDimension = ":standings"
+    private static let clansDimension = ":clans"
 
     /// The current season, if there is one. Not a valid id.
     package static let currentSeason = "current"
@@ -56,6 +63,10 @@ package struct Entry: Sendable, Hashable {
     package var metadata: [UInt8]?
     /// Nil if it has no attachment.
     package var attachmentByteCount: Int?
+    /// 0 for a player. Otherwise the row is a clan, whose name is in `user`.
+    package var memberCount: UInt32 = 0
+    /// Whether it is the clan of the player who was asked about.
+    package var isOwnClan = false
 
     package init(rank: Rank, user: [UInt8], score: Score, updatedAt: Timestamp?, metadata: [UInt8]?) {
         self.rank = rank
@@ -64,6 +75,11 @@ package struct Entry: Sendable, Hashable {
         self.updatedAt = updatedAt
         self.metadata = metadata
     }
+
+    package var isClan: Bool { memberCount > 0 }
+
+    /// Whether it is the row of the player who was asked about, or of their clan.
+    package func isRow(of player: [UInt8]) -> Bool { isClan ? isOwnClan : user == player }
 }
 
 /// The requested rows of a ranking.
@@ -147,11 +163,13 @@ extension Entry: ByteCoded {
         writer.write(UInt8(updatedAt == nil ? 0 : 1) | UInt8(display == nil ? 0 : 2))
         if let updatedAt { writer.write(updatedAt.milliseconds) }
         if let display { writer.writeRun(display) }
-        // Flag 2 adds the size of the attachment, as a varint.
+        // Flag 2 adds the size of the attachment, and 4 a clan's members, as varints. 8 marks the own clan.
         let contents: UInt8 = (metadata == nil ? 0 : 1) | (attachmentByteCount == nil ? 0 : 2)
-        writer.write(contents)
+        let clan: UInt8 = (memberCount == 0 ? 0 : 4) | (isOwnClan ? 8 : 0)
+        writer.write(contents | clan)
         if let metadata { writer.writeRun(metadata) }
         if let attachmentByteCount { writer.writeCount(attachmentByteCount) }
+        if memberCount > 0 { writer.writeCount(Int(memberCount)) }
     }
 
     package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
@@ -163,9 +181,11 @@ extension Entry: ByteCoded {
         if present & 1 != 0 { updatedAt = try reader.readTime() }
         if present & 2 != 0 { display = try reader.readString() }
         let contents: UInt8 = try reader.read()
-        guard contents < 4 else { throw .invalid("flag") }
+        guard contents < 16 else { throw .invalid("flag") }
         if contents & 1 != 0 { metadata = try reader.readArray() }
         if contents & 2 != 0 { attachmentByteCount = try reader.readCount() }
+        if contents & 4 != 0 { memberCount = UInt32(try reader.readCount(atMost: 1 << 31)) }
+        isOwnClan = contents & 8 != 0
     }
 }
 

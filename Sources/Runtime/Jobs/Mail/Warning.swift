@@ -32,6 +32,21 @@ struct Warning {
         page = "connections" + (verifier.map { "/\($0.id)" } ?? "")
     }
 
+    /// Precondition: there is at least one.
+    init(held: [(leaderboard: String, season: HeldResults.Season)], project: String) {
+        let lines = held.prefix(20).map {
+            "Season \($0.season.id) of \($0.leaderboard) is waiting for \($0.season.wait.words)."
+        }
+        let rest = held.count > lines.count ? ["\(held.count - lines.count) more are on hold."] : []
+        subject =
+            "\(held.count == 1 ? "A result" : "\(held.count) results") in \(project) \(held.count == 1 ? "is" : "are") on hold"
+        text =
+            (lines + rest).joined(separator: "\n") + "\n\nWinners can't claim their prizes until a result is settled."
+        let (id, season) = (held[0].leaderboard.percentEncoded(keeping: "."), held[0].season)
+        let query = "window=\(season.window)&season=\(season.id.percentEncoded(keeping: "."))"
+        page = held.count == 1 ? "leaderboards/\(id)/result?\(query)" : ""
+    }
+
     /// Nil for notices that aren't mailed.
     init?(_ notice: Notice, tenant: String, project: String) {
         let percent = notice.number("percent")

@@ -5,7 +5,7 @@ package import Logging
 import NodeCalls
 package import ShardModel
 
-/// Mails warnings about budgets, plan limits, paused webhooks and waiting runs to a tenant's owners and admins.
+/// Mails warnings about budgets, plan limits, paused webhooks, waiting runs and held results to a tenant's owners and admins.
 package struct WarningMailer: Sendable {
     package typealias Store = AccountStore & ControlStore & MailQueue
 
@@ -44,6 +44,16 @@ package struct WarningMailer: Sendable {
         let project = backlog.leaderboard.project
         try await send(id: "runs_\(project)_\(since.milliseconds / 86_400_000)", on: "runs", about: project) {
             Warning(backlog, since: since, verifier: verifier, isOnHold: isOnHold, project: $1)
+        }
+    }
+
+    /// Results that are held together share one mail, which is named after the latest.
+    func warn(of results: [HeldResults], in project: String) async throws {
+        let all = results.flatMap { held in held.seasons.map { (leaderboard: held.leaderboard.id, season: $0) } }
+        guard let last = all.max(by: { $0.season.since < $1.season.since }) else { return }
+        let name = [project, last.leaderboard, last.season.window, last.season.id, last.season.wait.name]
+        try await send(id: "held_" + name.joined(separator: "_"), on: "results", about: project) {
+            Warning(held: all, project: $1)
         }
     }
 

@@ -49,6 +49,7 @@ extension LeaderboardService {
     package func create(
         _ key: LeaderboardKey, _ definition: LeaderboardDefinition
     ) async throws(ServiceError) -> Positioned<LeaderboardDescription> {
+        guard clusterSupports(revision: definition.logRevision) else { throw .refused(.objection(.olderNodes)) }
         return try await apply(CreationRequest(key, definition))
     }
 }

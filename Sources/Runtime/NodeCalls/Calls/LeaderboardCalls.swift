@@ -49,6 +49,8 @@ package enum LeaderboardCalls {
         PlayerQuestion<SearchQuestion<RangeSearch>>.self, PlayerQuestion<SearchQuestion<HistogramSearch>>.self,
         PlayerQuestion<SearchQuestion<TierSearch>>.self, PlayerQuestion<GroupQuestion>.self,
         PlayerQuestion<RewardQuestion>.self,
+        WinnersQuestion.self, PlayerQuestion<WinnersQuestion>.self, ResultPreviewQuestion.self,
+        HeldResultsQuestion.self, CohortQuestion.self, PlayerQuestion<CohortQuestion>.self,
     ]
 
     static let byOperation = Dictionary(uniqueKeysWithValues: all.map { ($0.operation, $0) })

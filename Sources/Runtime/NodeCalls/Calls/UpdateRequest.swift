@@ -24,6 +24,7 @@ extension LeaderboardService {
     package func update(
         _ key: LeaderboardKey, _ definition: LeaderboardDefinition, replacing version: UInt32
     ) async throws(ServiceError) -> Positioned<LeaderboardDescription> {
+        guard clusterSupports(revision: definition.logRevision) else { throw .refused(.objection(.olderNodes)) }
         return try await apply(UpdateRequest(key: key, replacedVersion: version, definition: definition))
     }
 }

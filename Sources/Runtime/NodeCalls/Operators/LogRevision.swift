@@ -1,9 +1,9 @@
 /// Tells apart builds that read different operations, also within one release. A node announces its revision to the
 /// cluster as build metadata of its version: `0.2.0+2`.
 ///
-/// Revision 1 reads operations 35 to 38, revision 2 all those of 0.2.0, and revision 3 those of 0.3.0.
+/// Revision 1 reads operations 35 to 38, revision 2 all those of 0.2.0, 3 those of 0.3.0, and 4 those of 0.4.0.
 package enum LogRevision {
-    package static let current = 3
+    package static let current = 4
     /// The last release's. This build always writes what that revision introduced, so earlier nodes can't run beside it.
     package static let oldestSupported = 3
 

@@ -48,8 +48,9 @@ package struct PeerOperation: RawRepresentable, ExpressibleByStringLiteral, Hash
     package static let movedHomes: PeerOperation = "moved-homes"
     /// Succeeds if all nodes of a region read parcels of request keys.
     package static let arrivalCheck: PeerOperation = "arrival-check"
-    /// The same from a region whose leaderboards may have state of `LogRevision` 3.
+    /// The same from a region whose leaderboards may have state of `LogRevision` 3, or 4.
     package static let arrivalCheck3: PeerOperation = "arrival-check-3"
+    package static let arrivalCheck4: PeerOperation = "arrival-check-4"
 
     // Another call within a trace, and the trace of an event.
     package static let traced: PeerOperation = "traced"

@@ -56,7 +56,7 @@ package final class NameDirectory: Sendable {
         to entries: inout [Entry], in project: String, nameless: inout NamelessPeriod?,
         seenBy viewer: @autoclosure () -> [UInt8]? = nil
     ) -> Bool {
-        if entries.isEmpty { return true }
+        if entries.isEmpty || entries[0].isClan { return true }
         if let nameless, nameless.namedProjectCount == namedProjectCount.load(ordering: .acquiring),
             clock.uptime() < nameless.end
         {

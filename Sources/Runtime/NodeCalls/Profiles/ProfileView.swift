@@ -79,6 +79,7 @@ package struct ShownProfiles: Sendable {
 
 extension Entry {
     package func named(from shown: ShownProfiles) -> Entry {
+        if isClan { return self }
         var entry = self
         let appearance = shown.appearance(of: user)
         (entry.name, entry.details) = (appearance.name, appearance.details)

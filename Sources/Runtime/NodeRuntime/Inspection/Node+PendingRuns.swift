@@ -10,4 +10,13 @@ extension Node {
         }
         return Array(found.joined())
     }
+
+    /// The same for held results.
+    package func ownHeldResults() async -> [HeldResults] {
+        guard let shards = try? shards() else { return [] }
+        let found: [[HeldResults]] = await shards.inspect {
+            $0.mayDoOwnWork && !$0.state.isLent ? $0.shard.results.held(project: nil) : []
+        }
+        return Array(found.joined())
+    }
 }

@@ -41,8 +41,8 @@ package struct GatewayService: PeerHandler, LeaderboardHomes {
                 try await routed.take(arrival)
             }
         // A node of 0.3.0 asks for revision 2 until it hears that its last older peer is gone.
-        case .arrivalCheck, .arrivalCheck3:
-            let revision = operation == .arrivalCheck ? 2 : 3
+        case .arrivalCheck, .arrivalCheck3, .arrivalCheck4:
+            let revision = operation == .arrivalCheck ? 2 : operation == .arrivalCheck3 ? 3 : 4
             return await carryOut(request) { (nothing: PeerNothing) async throws(ServiceError) in
                 // Not the revision that it writes, or regions that mirror each other would wait for each other.
                 guard let readable = routed.node.readableRevision else {

@@ -36,7 +36,7 @@ package struct HomeMover: Service {
         }
         if region != regions.me {
             // An older region would reject what it can't read of the leaderboard, and leave it unserved.
-            try await ask(.arrivalCheck3, of: region)
+            try await ask(.arrivalCheck4, of: region)
         }
         let request = DepartureRequest(key, from: home, to: region)
         let begun: Positioned<HomeMove> =
@@ -82,7 +82,7 @@ package struct HomeMover: Service {
     /// False if the region is unreachable, or older, which is noted.
     private func isCurrent(_ region: String) async -> Bool {
         do throws(ServiceError) {
-            try await ask(.arrivalCheck3, of: region)
+            try await ask(.arrivalCheck4, of: region)
             return true
         } catch {
             if error == .unknownOperation { regions.note(isOlder: true, region, on: node) }

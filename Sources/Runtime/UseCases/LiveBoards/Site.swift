@@ -18,8 +18,10 @@ package protocol Site: Sendable {
     func project(of slug: String) -> ProjectID?
     /// The ranking that a slug shows. Nil if there is none.
     ///
-    /// - Parameter level: the visitor's choice, which counts only if the page offers it
-    func ranking(of slug: String, level: String?) async throws -> Ranking?
+    /// - Parameters:
+    ///   - choice: the visitor's, which counts only if the page offers it
+    ///   - user: the player whom they follow
+    func ranking(of slug: String, _ choice: String?, for user: [UInt8]?) async throws -> Ranking?
 }
 
 /// Charges a visitor's request to the project whose page it is. Each method may throw a `VisitRefusal`.

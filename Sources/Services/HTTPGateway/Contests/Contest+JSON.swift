@@ -34,6 +34,7 @@ extension Reward {
         return json.adding("min_score", minimumScore.map { JSONValue($0) })
             .adding("dimension", dimension.map(JSONValue.string)).adding("value", value.map(JSONValue.string))
             .adding("standings", isForStandings ? .boolean(true) : nil)
+            .adding("ranking", clans.map { _ in JSONValue.string(scope.name.text) })
     }
 }
 

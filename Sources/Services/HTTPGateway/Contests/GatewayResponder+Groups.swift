@@ -1,3 +1,4 @@
+import Events
 import Tenancy
 import ControlPlane
 import Formats
@@ -64,13 +65,6 @@ extension GatewayResponder {
 }
 
 extension JSONWriter {
-    mutating func members(of group: GroupPage.Group) {
-        member("rank", group.rank)
-        member("group", String(decoding: group.name, as: UTF8.self))
-        score(group.score)
-        member("members", group.memberCount)
-    }
-
     fileprivate mutating func frame(of page: GroupPage) {
         member("by", page.dimension)
         member("total", page.total)

@@ -8,7 +8,7 @@ import ShardModel
 import Tenancy
 
 extension GatewayResponder {
-    static let rewardedRanking: [Parameter] = [.window, .season, .dimension, .standings]
+    static let rewardedRanking: [Parameter] = [.window, .season, .ranking, .dimension, .standings]
 
     static let rewardRoutes = [
         Route(
@@ -22,9 +22,11 @@ extension GatewayResponder {
 
     func rewardedBoard(_ query: Query, season: @autoclosure () throws -> String) throws -> BoardSelector {
         let board = try BoardSelector(window: query.required(.window), season: season())
-        guard query[.dimension] != nil || query[.standings] != nil else { return board }
-        let scope = try query.board().rewardScope
-        return board.selecting(scope)
+        guard query[.ranking] != nil || query[.dimension] != nil || query[.standings] != nil else { return board }
+        let named = try query.board(mayBeClans: true)
+        // All cohorts share their rewards.
+        let isCohort = query[.ranking] != nil && named.dimension == Tournament.cohortDimension
+        return isCohort ? board : board.selecting(named.rewardScope)
     }
 
     /// Reads which places of which season a request asks for, and the name of the list for its cursors.

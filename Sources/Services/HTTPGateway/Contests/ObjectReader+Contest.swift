@@ -40,9 +40,28 @@ extension ObjectReader {
         }
         reward.league = text("league")
         (reward.dimension, reward.value, reward.isForStandings) = (text("dimension"), text("value"), flag("standings"))
+        if let ranking = ranking("ranking") {
+            if reward.scope != .leaderboard {
+                problem("ranking", .invalidValue, "It replaces dimension and standings.")
+            }
+            switch ranking {
+            case .main: problem("ranking", .invalidValue, "Name the ranking itself, so that no edit moves the prize.")
+            case .scores, .cohort: break
+            case .standings: reward.isForStandings = true
+            // The definition's reader fills in the dimension, once it knows the clans.
+            case .clans(let dimension): reward.clans = dimension ?? ""
+            case .value(let dimension, let value): (reward.dimension, reward.value) = (dimension, value)
+            }
+        }
         reward.minimumScore = minimumScore(type)
         reward.prize = object("prize") { Array(JSONValue.object($0.takeRest()).description.utf8) }
         return reward
+    }
+
+    func ranking(_ field: String) -> RankingName? {
+        guard let text = text(field) else { return nil }
+        if RankingName(text) == nil { problem(field, .invalidValue, "It must be \(RankingName.examples).") }
+        return RankingName(text)
     }
 
     func group() -> GroupRule {
@@ -89,5 +108,16 @@ extension ObjectReader {
 
     private func texts(_ name: String, countMax: Int) -> [String] {
         (list(name, countMax: countMax) ?? []).compactMap { name, value in required(text(value, at: name), at: name) }
+    }
+}
+
+extension LeaderboardDefinition {
+    /// Gives each plain `clans` its dimension.
+    mutating func nameClans() {
+        guard case .clans(let usual) = naming(.clans(by: nil)) else { return }
+        for index in contest.rewards.indices where contest.rewards[index].clans == "" {
+            contest.rewards[index].clans = usual
+        }
+        contest.mainRanking = contest.mainRanking.map(naming)
     }
 }

@@ -39,6 +39,7 @@ extension ObjectReader {
         let id = text("id")
         var definition = LeaderboardDefinition(columns: [Self.defaultColumn])
         for field in DefinitionField.allCases { read(field, into: &definition) }
+        definition.nameClans()
         if definition.cohortWindow != nil, !definition.dimensions.contains(Tournament.cohortDimension) {
             definition.dimensions.append(Tournament.cohortDimension)
         }
@@ -103,6 +104,7 @@ extension ObjectReader {
             definition.contest.standings = object(name) { $0.standings(across: levels) }
         case .runs:
             definition.contest.runs = object(name) { $0.runs(in: window) }
+        case .mainRanking: definition.contest.mainRanking = ranking(name)
         }
     }
 

@@ -59,7 +59,28 @@ extension GatewayResponder {
         if keys.count == 1, query[.friends] == nil, query[.circle] == nil {
             visitor.lastEvent = inquiry.request.headers.value(of: .lastEventID) ?? query[.lastEvent]
         }
-        return try await watch(keys.map { try source($0, query, for: inquiry.caller) }, visitor)
+        var sources: [LiveSource] = []
+        for key in keys { sources.append(try await source(key, query, for: inquiry.caller, &visitor.mayStay)) }
+        return try await watch(sources, visitor)
+    }
+
+    /// Resolves the ranking's name. The stream ends when the player's cohort changes, and their client connects again.
+    func source(_ key: LeaderboardKey, _ query: Query, for caller: Caller, _ mayStay: inout @Sendable () async -> Bool)
+        async throws -> LiveSource
+    {
+        let user = try query.user() ?? caller.userName
+        let asker = caller.viewer.map { GatewayResponder(self, player: $0) } ?? self
+        let resolved = try await asker.resolvingRanking(query, of: key, for: user)
+        if user != nil, query[.window] != nil, resolved[.ranking] != query[.ranking],
+            try await service.describe(key).value.definition.cohortWindow == query[.window]
+        {
+            mayStay = { [others = mayStay] in
+                // An outage sends nobody away.
+                let present = (try? await asker.resolvingRanking(query, of: key, for: user)) ?? resolved
+                return await others() && present[.ranking] == resolved[.ranking]
+            }
+        }
+        return try source(key, resolved, for: caller)
     }
 
     /// Uses up the request's ticket.
@@ -89,7 +110,7 @@ extension GatewayResponder {
     }
 
     /// Players share pages with everybody, unless they are hidden or anonymous, or follow another user, who might be.
-    func source(_ key: LeaderboardKey, _ query: Query, for caller: Caller) throws -> LiveSource {
+    private func source(_ key: LeaderboardKey, _ query: Query, for caller: Caller) throws -> LiveSource {
         if let source = try friendSource(key, query, for: caller) { return source }
         guard let player = caller.viewer else { return try source(key, query) }
         let isAroundPlayer = query[.radius] != nil && query[.user] == nil && !player.isEmpty
@@ -141,7 +162,7 @@ extension GatewayResponder {
         throws(Problem) -> LiveSource
     {
         let followed = isShared ? configuration.names.seen(by: nil) : nameDirectory
-        let board = try query.board()
+        let board = try query.board(mayBeClans: true)
         var options = try query.readOptions()
         if options.ageMax == nil { options.ageMax = Self.liveAge }
         let limit = try query.integer(.limit, in: 1...Self.liveRowCountMax) ?? Self.limitDefault
@@ -152,7 +173,7 @@ extension GatewayResponder {
         let (reader, service) = (options, service)
         return LiveSource(
             name:
-                "\(list)\n\(around.map { "\($0.radius)\($0.user)" } ?? "\(rows)")\n\(options.metadata)\(options.relaxed)\(String(describing: options.ageMax))\(findsHidden)\(isShared)\(viewer == nil)",
+                "\(list)\n\(around.map { "\($0.radius)\($0.user)" } ?? "\(rows)")\n\(options.metadata)\(options.relaxed)\(String(describing: options.ageMax))\(findsHidden)\(isShared)\(viewer == nil)\(query[.ranking] ?? "")",
             page: {
                 if let around { return try await self.page(around: around, key, board, reader, query) }
                 let page =
@@ -164,8 +185,9 @@ extension GatewayResponder {
             write: { page in
                 var writer = JSONWriter(capacity: 128 * page.value.entries.count + 512)
                 writer.page(
-                    page, of: key.id, cursors: PageCursors(page.value, list: list, board: board), reader, me: .unasked,
-                    isOver: self.isOver(page.value), nil)
+                    page, of: key.id, ranking: query[.ranking],
+                    cursors: PageCursors(page.value, list: list, board: board),
+                    reader, me: .unasked, isOver: self.isOver(page.value), nil)
                 return writer.buffer
             },
             entries: { users in
@@ -206,7 +228,9 @@ extension GatewayResponder {
             let page = try await service.page(key, board, .around(user: around.user, radius: around.radius), options)
             let named = await nameDirectory.named(isReversed ? page.map { $0.reversed() } : page, in: key.project)
             // The middle row would give an anonymous player away.
-            guard named.value.entries.contains(where: { $0.user == around.user }) else { throw .refused(.unknownUser) }
+            guard named.value.entries.contains(where: { $0.isRow(of: around.user) }) else {
+                throw .refused(.unknownUser)
+            }
             return named
         } catch {
             guard error == .refused(.unknownUser) else { throw error }

@@ -19,9 +19,10 @@ extension GatewayResponder {
             throw Problem(invalid: .subscription, "Give 1 to \(Self.liveBoardCountMax) different subscriptions.")
         }
         var (sources, ids, refusals) = ([LiveSource](), [String](), [ByteBuffer]())
+        var rankingsStay: @Sendable () async -> Bool = { true }
         for text in texts {
             do {
-                let (id, source) = try await subscription(Query(text[...], for: match.route), inquiry)
+                let (id, source) = try await subscription(Query(text[...], for: match.route), inquiry, &rankingsStay)
                 ids.append(id)
                 sources.append(source.labelled(text))
             } catch {
@@ -31,10 +32,14 @@ extension GatewayResponder {
         }
         var visitor = try await visitor(inquiry, query, of: ids)
         visitor.refusals = refusals
+        visitor.mayStay = { [mayStay = visitor.mayStay, rankingsStay] in await mayStay() ? await rankingsStay() : false
+        }
         return try await watch(sources, visitor)
     }
 
-    private func subscription(_ query: Query, _ inquiry: Inquiry) async throws -> (id: String, LiveSource) {
+    private func subscription(_ query: Query, _ inquiry: Inquiry, _ mayStay: inout @Sendable () async -> Bool)
+        async throws -> (id: String, LiveSource)
+    {
         guard let id = query[.boardID], query.values.count(where: { $0.parameter == .boardID }) == 1,
             query[.subscription] == nil, query[.ticket] == nil
         else { throw Problem(invalid: .subscription, "It must name one board, and no ticket or other subscription.") }
@@ -45,7 +50,7 @@ extension GatewayResponder {
             let player = try await links(inquiry).player(user, on: id, reading: query.readOptions())
             query = query.replacing(.user, by: [(.user, EventDocument.text(of: player))])
         }
-        var source = try source(key, query, for: inquiry.caller)
+        var source = try await source(key, query, for: inquiry.caller, &mayStay)
         source.user = try query.user()
         return (id, source)
     }

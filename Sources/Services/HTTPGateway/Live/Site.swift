@@ -9,7 +9,7 @@ import UseCases
 
 extension GatewayResponder {
     static let siteRoutes = [
-        Route.unauthenticated(.get, "/b/{slug}/live", query: [.limit, .user, .level]) {
+        Route.unauthenticated(.get, "/b/{slug}/live", query: [.limit, .user, .ranking, .level]) {
             try await $0.publicLive($1, $2, $3)
         }
     ]
@@ -55,10 +55,11 @@ extension GatewayResponder {
                 try gatekeeper.admitRendering(units: 1, in: project, for: context.client)
             }
         }
-        guard let site = configuration.site, let ranking = try await site.ranking(of: slug, level: query[.level]) else {
+        let (choice, asked) = (query[.ranking] ?? query[.level], try query.user())
+        guard let site = configuration.site, let ranking = try await site.ranking(of: slug, choice, for: asked) else {
             throw Problem(.notFound, "There is no public leaderboard of this name.")
         }
-        var user = try query.user()
+        var user = asked
         if let id = user {
             user = try await PlayerLinks(service, project: ranking.key.project)
                 .player(id, on: ranking.key.id, reading: ReadOptions(ageMax: .seconds(1)))
@@ -69,7 +70,7 @@ extension GatewayResponder {
             mayStay: { [gatekeeper, address = context.client] in
                 do {
                     try gatekeeper.screenVisitor(to: ranking.project, from: address)
-                    let present = try await site.ranking(of: slug, level: query[.level])
+                    let present = try await site.ranking(of: slug, choice, for: asked)
                     return present?.key == ranking.key && present?.board == ranking.board
                 } catch ServiceError.refused {
                     return false
@@ -82,8 +83,7 @@ extension GatewayResponder {
         visitor.site = context.client?.site.description
         let board = ranking.board
         let wanted = query.replacing(.window, by: board.window.map { [(.window, $0)] } ?? [])
-            .replacing(.dimension, by: board.value.map { [(.dimension, "\(board.dimension ?? ""):\($0)")] } ?? [])
-            .replacing(.standings, by: board.isStandings ? [(.standings, "true")] : [])
+            .replacing(.ranking, by: board.dimension == nil ? [] : [(.ranking, board.rankingName.text)])
             .replacing(.order, by: ranking.isReversed ? [(.order, "desc")] : [])
         let reader = GatewayResponder(self, viewer: [])
         return try await watch([try reader.source(ranking.key, wanted, findsHidden: false)], visitor)

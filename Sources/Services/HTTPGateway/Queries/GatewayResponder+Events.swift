@@ -65,7 +65,7 @@ extension GatewayResponder {
         let first = try await history.events(start)
         let hasNames = try await service.hasNames(in: inquiry.project)
         // Other exports keep their columns, because tables are loaded from them by position.
-        let hasLevels = choice.types.contains(where: \.isOptIn)
+        let hasLevels = choice.types.contains(where: \.isOnLevels)
         let header = EventTable.header(withNames: hasNames, withLevels: hasLevels)
         let lines = ResponseBody.stream { output in
             var (wanted, page) = (start, first)

@@ -40,7 +40,7 @@ extension GatewayResponder {
 
     func top(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
         let key = try inquiry.key(match)
-        var board = try query.board()
+        var board = try query.board(mayBeClans: query[.since] == nil)
         let options = try query.readOptions()
         let user = try query.user()
         let limit = try query.pageLimit()
@@ -52,6 +52,7 @@ extension GatewayResponder {
         let requiresNames = try inquiry.requiresNames
         let export = try inquiry.exportName(query)
         let isReversed = try await isReversed(key, query)
+        if export != nil { _ = try query.board() }
         if let export { return try await exportPage(export, rows, question, isReversed: isReversed, list: list) }
         var page = try await isReversed ? service.reversedPage(key, board, rows, options) : service.answer(question)
         var moves = try await moves(of: page.value.entries, on: board, query, key)
@@ -60,7 +61,7 @@ extension GatewayResponder {
         // Anonymous players have other IDs now.
         for (entry, rank) in zip(page.value.entries, former ?? []) { moves?.ranks[entry.user] = rank }
         let me = try await ownEntry(user, on: &page, isReversed, key, board, options)
-        return answer(page, list, board, options, me: me, moves)
+        return answer(page, list, board, options, query, me: me, moves)
     }
 
     /// The entry of the user whom a request for a page names, from the page if it is there.
@@ -69,7 +70,7 @@ extension GatewayResponder {
         _ board: BoardSelector, _ options: ReadOptions
     ) async throws(ServiceError) -> OwnEntry {
         guard let user else { return .unasked }
-        if let entry = page.value.entries.first(where: { $0.user == user }) { return .entry(entry) }
+        if let entry = page.value.entries.first(where: { $0.isRow(of: user) }) { return .entry(entry) }
         // A second read, which may be slightly newer than the page. Users see themselves, even if nobody else does.
         do throws(ServiceError) {
             let own = try await service.page(key, board, .around(user: user, radius: 0), options)
@@ -82,12 +83,12 @@ extension GatewayResponder {
     }
 
     private func answer(
-        _ page: Positioned<Page>, _ list: String, _ board: BoardSelector, _ options: ReadOptions, me: OwnEntry,
-        _ moves: Moves? = nil
+        _ page: Positioned<Page>, _ list: String, _ board: BoardSelector, _ options: ReadOptions, _ query: Query,
+        me: OwnEntry, _ moves: Moves? = nil
     ) -> Response {
         var writer = JSONWriter(capacity: 128 * page.value.entries.count + 512)
         writer.page(
-            page, cursors: PageCursors(page.value, list: list, board: board), options, me: me,
+            page, ranking: query[.ranking], cursors: PageCursors(page.value, list: list, board: board), options, me: me,
             isOver: isOver(page.value), moves)
         return answer(writer, headers: options.headers(of: page))
     }
@@ -123,7 +124,9 @@ extension GatewayResponder {
         }
         let options = try query.readOptions()
         if options.ageMax == nil, options.ageMaxOnError == nil { return query }
-        let copy = try await service.page(key, query.board(), .from(offset: 0, limit: 0), options)
+        // A ranking's name isn't resolved yet, and all rankings of a leaderboard have the same position.
+        let board = try query[.ranking] == nil ? query.board() : query.season()
+        let copy = try await service.page(key, board, .from(offset: 0, limit: 0), options)
         // An answer without an age may be the owner's, which says nothing about the copy.
         if copy.position >= wanted, copy.age ?? .zero > .zero { return query }
         return query.replacing(.ageMax, by: []).replacing(.ageMaxOnError, by: [])
@@ -141,7 +144,7 @@ extension GatewayResponder {
         guard !page.value.entries.isEmpty else { throw Problem(Refusal.unknownUser) }
         let options = question.options
         var writer = JSONWriter()
-        writer.rank(page, options, isOver: isOver(page.value), moves)
+        writer.rank(page, ranking: query[.ranking], options, isOver: isOver(page.value), moves)
         return answer(writer, headers: options.headers(of: page))
     }
 
@@ -150,8 +153,9 @@ extension GatewayResponder {
         let user = try match.userName()
         let question = try neighbours(inquiry, match, query, radius: radius)
         let page = try await namedPage(question, query)
-        let me = OwnEntry.entry(page.value.entries.first { $0.user == user })
-        return answer(page, listName(question.key, question.board, query), question.board, question.options, me: me)
+        let me = OwnEntry.entry(page.value.entries.first { $0.isRow(of: user) })
+        let list = listName(question.key, question.board, query)
+        return answer(page, list, question.board, question.options, query, me: me)
     }
 
     private func neighbours(
@@ -160,7 +164,8 @@ extension GatewayResponder {
         let key = try inquiry.key(match)
         let user = try match.userName()
         let options = try query.readOptions()
-        return PageQuestion(key, try query.board(), .around(user: user, radius: radius), options)
+        let board = try query.board(mayBeClans: query[.since] == nil)
+        return PageQuestion(key, board, .around(user: user, radius: radius), options)
     }
 
     func ranks(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {

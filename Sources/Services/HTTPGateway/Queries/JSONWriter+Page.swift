@@ -33,14 +33,16 @@ enum OwnEntry {
 }
 
 extension JSONWriter {
-    /// - Parameter leaderboard: its name, where pages of several may come
+    /// - Parameters:
+    ///   - leaderboard: its name, where pages of several may come
+    ///   - ranking: its name, if the request had one
     mutating func page(
-        _ page: Positioned<Page>, of leaderboard: String? = nil, cursors: PageCursors, _ options: ReadOptions,
-        me: OwnEntry, isOver: Bool,
-        _ moves: Moves?
+        _ page: Positioned<Page>, of leaderboard: String? = nil, ranking: String? = nil, cursors: PageCursors,
+        _ options: ReadOptions, me: OwnEntry, isOver: Bool, _ moves: Moves?
     ) {
         object {
             if let leaderboard { $0.member("leaderboard", leaderboard) }
+            if let ranking { $0.member("ranking", ranking) }
             $0.name("entries")
             $0.array(page.value.entries) { $0.entry($1, options, moves) }
             $0.moves(moves)
@@ -54,8 +56,11 @@ extension JSONWriter {
     }
 
     /// The first entry of a page, with its place in the ranking.
-    mutating func rank(_ page: Positioned<Page>, _ options: ReadOptions, isOver: Bool, _ moves: Moves?) {
+    mutating func rank(
+        _ page: Positioned<Page>, ranking: String? = nil, _ options: ReadOptions, isOver: Bool, _ moves: Moves?
+    ) {
         object {
+            if let ranking { $0.member("ranking", ranking) }
             $0.entryMembers(page.value.entries[0], options)
             if let moves {
                 $0.move(of: page.value.entries[0], moves)
@@ -102,6 +107,7 @@ extension JSONWriter {
         if let details = entry.details { members(of: details) }
         score(entry.score)
         if let display = entry.display { member("display", display) }
+        if entry.isClan { member("members", Int(entry.memberCount)) }
         member("updated_at", entry.updatedAt)
         if let count = entry.attachmentByteCount { member("attachment_bytes", count) }
         guard options.metadata else { return }

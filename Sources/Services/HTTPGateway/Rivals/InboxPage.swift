@@ -45,9 +45,34 @@ struct InboxPage {
         receiptByteCount += news.updates.encoded.count
     }
 
+    /// One for each rival and score. A total has no time of its own, so it joins its rival's latest score.
+    private var items: [InboxItem] {
+        struct Identity: Hashable {
+            let leaderboard: String
+            let rival: [UInt8]
+            var time: Timestamp?
+        }
+        let all = steps.flatMap { step in step.news.overtakings.map { (id: step.key.id, news: $0) } }
+        var (items, indices, latest) = ([InboxItem](), [Identity: Int](), [Identity: Timestamp]())
+        for (id, news) in all.filter({ $0.news.ranking.name != .standings })
+            + all.filter({ $0.news.ranking.name == .standings })
+        {
+            let rival = Identity(leaderboard: id, rival: news.rival.user)
+            var score = rival
+            score.time = news.ranking.name == .standings ? latest[rival] : news.rival.updatedAt
+            if let time = score.time { latest[rival] = max(time, latest[rival] ?? time) }
+            if let index = indices[score] {
+                items[index].rankings.append(news)
+            } else {
+                indices[score] = items.count
+                items.append(InboxItem(leaderboard: id, rankings: [news]))
+            }
+        }
+        return items
+    }
+
     func write(_ shown: ShownProfiles, to writer: inout JSONWriter) {
-        let overtakings = steps.flatMap { step in step.news.overtakings.map { (step.key.id, $0) } }
-        writer.objects("overtaken", overtakings) { $0.overtaking($1.1, on: $1.0, shown) }
+        writer.objects("overtaken", items) { $0.item($1, shown) }
         let rewards = steps.flatMap { step in step.news.rewards.map { (id: step.key.id, won: $0) } }
         writer.objects("rewards", rewards) {
             $0.member("leaderboard", $1.id)
@@ -58,18 +83,40 @@ struct InboxPage {
     }
 }
 
+/// One score of one rival, with the rankings in which it overtook the player.
+private struct InboxItem {
+    let leaderboard: String
+    var rankings: [InboxNews.Overtaking]
+
+    /// The ranking that the item's own fields describe: a lost record if there is one, and rather one of scores.
+    var chief: InboxNews.Overtaking {
+        let scores = rankings.filter { $0.ranking.name != .standings }
+        return scores.first { $0.record != .notHeld } ?? scores.first ?? rankings[0]
+    }
+}
+
 extension JSONWriter {
-    fileprivate mutating func overtaking(_ item: InboxNews.Overtaking, on id: String, _ shown: ShownProfiles) {
+    fileprivate mutating func item(_ merged: InboxItem, _ shown: ShownProfiles) {
+        let (id, item) = (merged.leaderboard, merged.chief)
         let (ranking, rival) = (item.ranking, item.rival.named(from: shown))
         member("leaderboard", id)
         member("window", ranking.window)
         member("season", item.season)
-        member("dimension", ranking.dimension)
+        member("ranking", ranking.name.text)
+        member("dimension", ranking.value == nil ? nil : ranking.dimension)
         member("value", ranking.value)
         member("record", item.record != .notHeld)
         member("rival", rival, ReadOptions())
         member("me", item.own.named(from: shown), ReadOptions())
         member("attachment_path", rival.attachmentByteCount == nil ? nil : item.attachmentPath(on: id))
+        objects("rankings", merged.rankings) {
+            $0.member("ranking", $1.ranking.name.text)
+            $0.member("window", $1.ranking.window)
+            $0.member("season", $1.season)
+            $0.member("record", $1.record != .notHeld)
+            $0.member("rival_rank", $1.rival.rank)
+            $0.member("rank", $1.own.rank)
+        }
     }
 }
 

@@ -10,7 +10,7 @@ enum Parameter: String, CaseIterable {
     case friends, circle
     case ticket, force, prefix
     case match, extra, by, group, to, seconds, wait, players, seed
-    case score, buckets, ranks, percents, scores, sorted, standings
+    case score, buckets, ranks, percents, scores, sorted, standings, ranking
     case scoreMin = "min_score"
     case scoreMax = "max_score"
     case atLeast = "at_least"
@@ -44,7 +44,7 @@ enum Parameter: String, CaseIterable {
 
     /// The parameters that select a ranking of a leaderboard, and the details of its entries.
     static let board: [Parameter] = [
-        .window, .season, .dimension, .standings, .order, .metadata, .relaxed, .ageMax, .ageMaxOnError,
+        .window, .season, .ranking, .dimension, .standings, .order, .metadata, .relaxed, .ageMax, .ageMaxOnError,
     ]
     /// The same for reads by score, which alone doesn't order standings.
     static let search = board.filter { $0 != .standings }
@@ -170,13 +170,40 @@ extension Query {
     /// A day.
     static let ageMillisecondsMax = 86_400_000
 
-    /// `window=weekly&season=2026-W47&dimension=country:NO`
-    func board() throws(Problem) -> BoardSelector {
+    /// `window=weekly&season=2026-W47`
+    func season() throws(Problem) -> BoardSelector {
         var board = BoardSelector(window: self[.window], season: self[.season])
         if board.window == WindowDefinition.allTimeName { board.window = nil }
         if board.season == WindowDefinition.allTimeName, board.window == nil { board.season = nil }
         if board.season != nil, board.window == nil {
             throw Problem(invalid: .season, "A season needs a window: add window=…")
+        }
+        return board
+    }
+
+    /// Nil unless the query has the parameter `ranking`.
+    func rankingName() throws(Problem) -> RankingName? {
+        guard let text = self[.ranking] else { return nil }
+        guard let name = RankingName(text) else {
+            throw Problem(invalid: .ranking, "It must be \(RankingName.examples).")
+        }
+        guard self[.dimension] == nil, self[.standings] == nil else {
+            throw Problem(invalid: .ranking, "It replaces dimension and standings, so leave those out.")
+        }
+        return name
+    }
+
+    /// `window=weekly&season=2026-W47&ranking=country:NO`. Precondition: `resolvingRanking` has seen the query.
+    func board(mayBeClans: Bool = false) throws(Problem) -> BoardSelector {
+        var board = try season()
+        if let name = try rankingName() {
+            guard let named = board.selecting(named: name), mayBeClans || named.clanDimension == nil else {
+                throw Problem(invalid: .ranking, "This request needs a ranking of players, such as scores.")
+            }
+            if self[.order] != nil, named.isStandings || named.clanDimension != nil {
+                throw Problem(invalid: .order, "Standings and clans have only their own order.")
+            }
+            return named
         }
         if try flag(.standings) {
             guard self[.dimension] == nil, self[.order] == nil else {

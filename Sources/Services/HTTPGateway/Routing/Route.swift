@@ -84,7 +84,8 @@ extension GatewayResponder {
         rankingRoutes, [updateRoute, friendRankingRoute], sessionRoutes, healthRoutes, uploadRoutes, leaderboardRoutes,
         seasonRoutes, distributionRoutes, inboxRoutes,
         searchRoutes, liveRoutes, siteRoutes, eventRoutes, moderationRoutes, reviewRoutes, replayRoutes, atomicRoutes,
-        receiptRoutes, [attachmentRoute], tournamentRoutes, rewardRoutes, resultRoutes, groupRoutes, profileRoutes,
+        receiptRoutes, [attachmentRoute], tournamentRoutes, rewardRoutes, resultRoutes, winnerRoutes, groupRoutes,
+        profileRoutes,
         strikeRoutes, playerExportRoutes, testingRoutes, trashRoutes, adoptionRoutes, deviceRoutes, blockRoutes,
         clearRoutes, followingRoutes, circleRoutes, levelRoutes, [startRunRoute], verdictRoutes,
     ]

@@ -20,7 +20,7 @@ extension Delivery {
             Delivery(of: id, type, about: event.leaderboard, user: event.user, to: key, at: place, queuedAt: queuedAt)
         }
         guard event.type.isOutcome else {
-            return event.parsedDetails.flatMap(Announcement.reasonToSkip) == nil
+            return event.parsedDetails.flatMap { Announcement.reasonToSkip(type: event.type.name, $0) } == nil
                 ? [delivery(event.id, event.type.name)] : []
         }
         let lead: EventType = event.type.isScore ? .leaderChanged : .levelLeaderChanged

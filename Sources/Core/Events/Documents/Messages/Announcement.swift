@@ -7,7 +7,8 @@ package struct Announcement {
     package static let defaultTypes = ["leader.changed", "season.closed"]
     private static let levelTypes = ["level.leader_changed", TopEntry.levelType]
     /// The types that have a sentence. Bans have none, since players read these channels.
-    package static let types = defaultTypes + levelTypes + ["season.settled", TopEntry.type, "review.opened"]
+    package static let types =
+        defaultTypes + levelTypes + ["result.settled", "season.settled", TopEntry.type, "review.opened"]
 
     /// What follows the heading of a season's end.
     package enum Podium {
@@ -17,6 +18,10 @@ package struct Announcement {
         case held
         /// The result's first places, as they are now.
         case places([SeasonResult.Place], names: [[UInt8]: String], isComplete: Bool)
+        /// The same for the standings, whose scores are totals.
+        case totals([SeasonResult.Place], names: [[UInt8]: String], isComplete: Bool)
+        /// The leaders of the first levels, where nothing joins them.
+        case levels([(title: String, leader: Entry)], names: [[UInt8]: String], isComplete: Bool)
         case groups(GroupPage)
         case cohorts(winners: [SeasonResult.Place], names: [[UInt8]: String], isComplete: Bool)
     }
@@ -47,14 +52,21 @@ package struct Announcement {
     }
 
     /// Why an event with this data is never posted, if so.
-    package static func reasonToSkip(_ data: JSONValue) -> String? {
+    package static func reasonToSkip(type: String, _ data: JSONValue) -> String? {
         if data["backfill"] != nil { return "the season is a backfill" }
-        return data.string(at: "settled_by") == Settlement.Cause.closing.name ? "the result wasn't held" : nil
+        return type == EventType.seasonSettled.name && !wasHeld(data) ? "the result wasn't held" : nil
+    }
+
+    private static func wasHeld(_ data: JSONValue) -> Bool {
+        data.string(at: "settled_by").map { $0 != Settlement.Cause.closing.name } ?? false
     }
 
     /// Nil for other types than `types`.
     package var text: String? {
         var title = definition.title ?? Self.inert(data.string(at: "leaderboard") ?? "")
+        if case .value(_, let value)? = data.string(at: "ranking").flatMap(RankingName.init) {
+            title += ", \(Self.inert(value))"
+        }
         if let value = data.string(at: "value") { title += ", \(levelTitle ?? Self.inert(value))" }
         let season = data.string(at: "season") ?? ""
         let ranking = season.isEmpty ? title : "\(title) (\(season))"
@@ -70,11 +82,11 @@ package struct Announcement {
                 return feat(definition.columns.first?.operator == .best ? "set a new record" : "kept the \(scope)lead")
             }
             return feat("\(isTied ? "tied for" : "reached") \(scope)rank \(rank)")
-        case "season.closed":
+        case "season.closed", "season.settled", "result.settled":
+            if Self.wasHeld(data) { return (["The results of \(ranking) are final."] + lines).joined(separator: "\n") }
             let isSnapshot = definition.windows.contains { $0.name == window && $0.snapshotsKept != nil }
             let heading = isSnapshot ? "Standings of \(ranking):" : "\(ranking) has ended."
             return ([data["test"] == nil ? heading : "Test: if \(ranking) ended now."] + lines).joined(separator: "\n")
-        case "season.settled": return (["The results of \(ranking) are final."] + lines).joined(separator: "\n")
         case "review.opened": return "A score by \(player(data)) on \(title) is waiting for review."
         default: return nil
         }
@@ -99,8 +111,20 @@ package struct Announcement {
             }
             return Self.lines(of: rows, isComplete: rows.count < FeedEvent.End.firstCountMax)
         case .places(let places, let names, let isComplete):
-            let rows = places.map { place -> Row in (place.rank, Self.name(of: place, in: names), score(place.score)) }
+            let rows = places.map { place -> Row in
+                (place.rank, Self.name(of: place.user, in: names), score(place.score))
+            }
             return Self.lines(of: rows, isComplete: isComplete)
+        case .totals(let places, let names, let isComplete):
+            let rows = places.map { place -> Row in
+                (place.rank, Self.name(of: place.user, in: names), total(place.score))
+            }
+            return Self.lines(of: rows, isComplete: isComplete)
+        case .levels(let levels, let names, let isComplete):
+            let lines = levels.map { title, leader in
+                "1st on \(Self.inert(title)): \(Self.name(of: leader.user, in: names)), \(score(leader.score))"
+            }
+            return lines + (isComplete ? [] : ["See the leaderboard for all levels."])
         case .groups(let page):
             let rows = page.groups.map { group -> Row in
                 (group.rank, Self.inert(String(decoding: group.name, as: UTF8.self)), score(group.score))
@@ -110,7 +134,7 @@ package struct Announcement {
             var seen: Set<Int?> = []
             let cohorts = winners.filter { seen.insert($0.cohort).inserted }
             let lines = cohorts.prefix(Self.cohortCountMax).map { first -> String in
-                let tied = winners.filter { $0.cohort == first.cohort }.map { Self.name(of: $0, in: names) }
+                let tied = winners.filter { $0.cohort == first.cohort }.map { Self.name(of: $0.user, in: names) }
                 let league = first.league.map { " (\(Self.inert($0)))" } ?? ""
                 return "1st in cohort \(first.cohort ?? 1)\(league): \(Self.list(tied)), \(score(first.score))"
             }
@@ -145,8 +169,14 @@ package struct Announcement {
         (0..<score.count).map { definition.formatter(column: $0).text(score.value($0)) }.joined(separator: " · ")
     }
 
-    private static func name(of place: SeasonResult.Place, in names: [[UInt8]: String]) -> String {
-        inert(names[place.user] ?? GuestLabel.text(for: EventDocument.text(of: place.user)))
+    private func total(_ score: Score) -> String {
+        let total = score.value(0)
+        if definition.contest.standings?.points == nil { return definition.formatter().text(total) }
+        return "\(Numerals.number(Int(total.double))) \(total.double == 1 ? "point" : "points")"
+    }
+
+    private static func name(of user: [UInt8], in names: [[UInt8]: String]) -> String {
+        inert(names[user] ?? GuestLabel.text(for: EventDocument.text(of: user)))
     }
 
     private func player(_ entry: JSONValue) -> String {

@@ -27,15 +27,19 @@ package enum EventMessage {
         return Array(writer.text.utf8)
     }
 
-    /// The members of an event's `data`, with as many of a season's first places as a message can have.
+    /// The members of an event's `data`, with as many of a season's first places or winners as a message can have.
     package static func data(of event: EventDocument) -> String {
         var event = event
         var data = event.data
-        guard data.utf8.count > dataByteCountMax, let (rest, first) = event.firstPlaces else { return data }
-        var count = first.count
+        let list = event.type == .resultSettled ? "winners" : "first"
+        guard data.utf8.count > dataByteCountMax, case .object(var members)? = event.parsedDetails,
+            let index = members.firstIndex(where: { $0.name == list }), case .array(let rows) = members[index].value
+        else { return data }
+        if let more = members.firstIndex(where: { $0.name == "more" }) { members[more].value = .boolean(true) }
+        var count = rows.count
         while data.utf8.count > dataByteCountMax, count > 0 {
             count = min(count - 1, count * dataByteCountMax / data.utf8.count)
-            let members = rest + [JSONValue.Member("first", .array(Array(first.prefix(count))))]
+            members[index].value = .array(Array(rows.prefix(count)))
             event.details = String(JSONValue.object(members).description.dropFirst().dropLast())
             data = event.data
         }
@@ -49,23 +53,17 @@ extension EventDocument {
         writer.data(of: self)
         return String(writer.text.dropFirst().dropLast())
     }
-
-    /// The first places of an ended season, and the other details. Nil for other events.
-    var firstPlaces: (rest: [JSONValue.Member], first: [JSONValue])? {
-        let document = parsedDetails
-        guard case .object(let members)? = document, case .array(let first)? = document?["first"] else { return nil }
-        return (members.filter { $0.name != "first" }, first)
-    }
 }
 
 extension EventType {
     /// The events of which messages of some types are made. Without any types: all but scores, which would be thousands
     /// of requests a second, and those that must be asked for.
     ///
-    /// - Parameter forChat: a channel gets a season's podium from its closing or its settlement, so it needs both
+    /// - Parameter forChat: a channel hears of a season's end from several of its events
     package static func behind(messageTypes names: [String], forChat: Bool = false) -> Set<EventType> {
-        let ends = [seasonClosed.name, seasonSettled.name]
-        let names = forChat && names.contains(where: ends.contains) ? names + ends : names
+        let ends = [seasonClosed.name, seasonSettled.name, resultSettled.name]
+        var names = forChat && names.contains(where: ends.contains) ? names + ends : names
+        if forChat, names.contains(leaderChanged.name) { names.append(levelLeaderChanged.name) }
         let named = allCases.filter { !$0.isOutcome && (names.isEmpty ? !$0.isOptIn : names.contains($0.name)) }
         return Set(named + names.compactMap(TopEntry.source))
     }

@@ -21,24 +21,31 @@ package struct Groups {
         let view = try shard.view(of: leaderboard, selector, now: now)
         var page = GroupPage()
         (page.dimension, page.season) = (scoring.rule.dimension, view.season?.id)
-        guard let board = view.board, let dimension = view.dimension else {
-            if selector.value != nil { throw .objection(.unknownGroup) }
-            return page
+        let table = view.board.flatMap { ClanTable(of: $0, by: page.dimension, in: slot, of: leaderboard) }
+        if selector.value != nil, view.tree == .max || table?.index(of: view.tree) == nil {
+            throw .objection(.unknownGroup)
         }
-        let kept = leaderboard.keptSlotsByGroup(of: board.slices[dimension], slot)
-        if selector.value != nil, view.total == 0, kept[view.tree] == nil { throw .objection(.unknownGroup) }
-
-        let groups = board.groups(by: scoring, dimension: dimension, kept: kept)
-        page.total = groups.order.totalCount
+        guard let table else { return page }
+        page.total = table.count
         var numbers = [view.tree]
         if selector.value == nil {
-            numbers = groups.groups(at: places)
+            numbers = table.clans(at: places)
         } else {
             page.members = view.entries(places.clamped(to: 0..<view.total), metadata: false)
             leaderboard.addDisplay(to: &page.members)
         }
-        page.groups = numbers.compactMap { board.row(of: $0, in: groups, dimension: dimension) }
+        page.groups = numbers.compactMap(table.row)
         return page
+    }
+
+    /// The ranking of clans that a selector names, and the season's view. The table is nil if the season has no scores.
+    func table(_ selector: BoardSelector, by dimension: String, of leaderboard: Leaderboard, now: Timestamp)
+        throws(Refusal) -> (table: ClanTable?, view: BoardView)
+    {
+        let slot = try seasonSlot(selectedBy: selector, of: leaderboard, now: now)
+        guard leaderboard.groupScoring(by: dimension, in: slot) != nil else { throw .objection(.unknownGroup) }
+        let view = try shard.view(of: leaderboard, selector.selecting(.leaderboard), now: now)
+        return (view.board.flatMap { ClanTable(of: $0, by: dimension, in: slot, of: leaderboard) }, view)
     }
 
     private func seasonSlot(selectedBy selector: BoardSelector, of leaderboard: Leaderboard, now: Timestamp)
@@ -179,36 +186,6 @@ extension Leaderboard {
             changes.append(GroupMembership(user: Array(operation.user), dimension: rule.dimension, group: Array(value)))
         }
         return changes
-    }
-
-    fileprivate func keptSlotsByGroup(of slice: Ranking, _ slot: SeasonSlot?) -> [UInt32: [UInt32]] {
-        guard let slot, slot.isClosed, let hidden = slice.hidden else { return [:] }
-        var kept: [UInt32: [UInt32]] = [:]
-        for group in 0..<UInt32(hidden.forest.treeCount) where hidden.forest.count(in: group) > 0 {
-            let slots = keptSlots(in: group, of: slice, slot)
-            if !slots.isEmpty { kept[group] = slots }
-        }
-        return kept
-    }
-}
-
-extension Board {
-    fileprivate func groups(by scoring: GroupScoring, dimension: Int, kept: [UInt32: [UInt32]]) -> GroupRanking {
-        let slice = slices[dimension]
-        let groups =
-            slice.states.groups.flatMap { $0.scoring == scoring ? $0 : nil } ?? GroupRanking(scoring, of: slice, rules)
-        slice.states.groups = groups
-        groups.settle(in: slice, kept: kept) { members.valueName($0, dimension: dimension) }
-        return groups
-    }
-
-    fileprivate func row(of group: UInt32, in groups: GroupRanking, dimension: Int) -> GroupPage.Group? {
-        guard let key = groups.order.key(of: group), let tree = groups.order.tree(of: group) else { return nil }
-        return GroupPage.Group(
-            rank: groups.rank(ofKey: key, in: tree), name: members.valueName(group, dimension: dimension),
-            score: Score([groups.column.value(ofBits: groups.column.bits(ofKey: key))]),
-            memberCount: slices[dimension].count(in: group),
-            countedCount: groups.countedCount(of: group, in: slices[dimension]))
     }
 }
 

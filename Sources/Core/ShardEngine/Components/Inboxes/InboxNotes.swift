@@ -1,4 +1,4 @@
-import Leaderboards
+package import Leaderboards
 package import ShardModel
 
 /// A ranking that an inbox watches: all-time or a window's current season, of a leaderboard or one of its levels.
@@ -6,6 +6,8 @@ package struct WatchedRanking: FieldCoded {
     package let window: String?
     package let dimension: String?
     package let value: String?
+
+    package var name: RankingName { BoardSelector(dimension: dimension, value: value).rankingName }
 
     package static let layout = Layout(
         Self.init, .optionalText(\.window), .optionalText(\.dimension), .optionalText(\.value))

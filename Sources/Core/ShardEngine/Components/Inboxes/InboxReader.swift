@@ -27,20 +27,28 @@ struct InboxReader {
         into news: inout [InboxNews.Overtaking]
     ) -> InboxNews.Update? {
         guard let board = view.board, let own = view.slot(of: user) else { return nil }
-        let (season, name, rank) = (view.season?.id, ranking.encoded, board.rank(of: own))
+        let (view, shown) = rivals(of: own, in: view, ranking)
+        let order = view.ranking(in: board)
+        // Scores note who leads a whole ranking of scores. For the others, only the marks tell.
+        let hasRecords = view.dimension == nil && view.standingsColumn == nil
+        let (season, name, rank) = (view.season?.id, ranking.encoded, order.rank(of: own, in: board))
         var mark: ReadMark? = whole.members.notes.decoded(InboxNote.marks(of: user) + name)
         var held: HeldRecord? = whole.members.notes.decoded(InboxNote.records(of: user) + name)
         if mark?.season != season || mark?.at ?? start < start { mark = nil }
-        if held?.season != season || held?.at ?? start < start { held = nil }
+        if !hasRecords || held?.season != season || held?.at ?? start < start { held = nil }
 
         let known = Dictionary((mark?.ahead ?? []).map { ($0.hash, $0.key) }) { first, _ in first }
         var (ahead, passed) = ([ReadMark.Ahead](), [UInt32]())
         for friend in friends {
-            guard let slot = view.slot(of: friend.user), !view.isHidden(slot), board.rank(of: slot) < rank else {
-                continue
-            }
+            guard let slot = view.slot(of: friend.user), !view.isHidden(slot), order.rank(of: slot, in: board) < rank
+            else { continue }
             ahead.append(.init(hash: friend.hash, key: board.ranking.forest.key(of: slot)!))
-            if hasPassed(slot, own, in: board, since: mark, knownKey: known[friend.hash]) { passed.append(slot) }
+            // A total moves with other players' scores too, so its time says nothing.
+            let hasPassed =
+                view.standingsColumn == nil
+                ? hasPassed(slot, own, in: board, since: mark, knownKey: known[friend.hash])
+                : mark?.followingHash == followingHash && known[friend.hash] == nil
+            if hasPassed { passed.append(slot) }
         }
 
         var next = ReadMark(
@@ -51,15 +59,16 @@ struct InboxReader {
             (record, next.lostCount) = (.lost, held.count)
         } else if rank.number > 1, mark?.isFirst == true {
             record = .lost
-        } else if rank.number > 1, mark == nil, mayHaveLedUnnoted(own, in: board) {
+        } else if rank.number > 1, mark == nil, hasRecords, mayHaveLedUnnoted(own, in: board) {
             record = .presumablyLost
         }
-        let leader = record == .notHeld ? nil : board.ranking.entry(at: 0, in: 0)?.slot
+        let leader = record == .notHeld ? nil : order.entry(at: 0, in: view.tree)?.slot
         let rivals = Set(passed + (leader.map { [$0] } ?? [])).map { (view.index(of: $0) ?? 0, $0) }
         for (_, slot) in rivals.sorted(by: <) {
             news.append(
                 .init(
-                    ranking: ranking, season: season, rival: entry(slot, in: board), own: entry(own, in: board),
+                    ranking: shown, season: season, rival: entry(slot, in: board, view),
+                    own: entry(own, in: board, view),
                     isByFriend: passed.contains(slot), record: slot == leader ? record : .notHeld))
         }
         let isKnown = rivals.isEmpty && mark?.ahead == ahead && mark?.followingHash == followingHash
@@ -98,9 +107,21 @@ struct InboxReader {
         return isOldest
     }
 
-    private func entry(_ slot: UInt32, in board: Board) -> Entry {
-        var entry = BoardView.entry(slot, rank: board.rank(of: slot), false, in: board)
-        entry.display = whole.form.definition.display(of: entry.score)
+    /// Narrows a ranking to the player's cohort, if that is the main one.
+    private func rivals(of own: UInt32, in view: BoardView, _ ranking: WatchedRanking) -> (BoardView, WatchedRanking) {
+        guard ranking.dimension == nil, whole.form.definition.mainRanking(in: ranking.window) == .cohort,
+            let dimension = whole.form.dimension(named: Tournament.cohortDimension.utf8),
+            let tree = view.board?.slices[dimension].forest.tree(of: own)
+        else { return (view, ranking) }
+        var cohort = view
+        (cohort.dimension, cohort.tree) = (dimension, tree)
+        let number = String(decoding: whole.members.valueName(tree, dimension: dimension), as: UTF8.self)
+        return (cohort, WatchedRanking(window: ranking.window, dimension: Tournament.cohortDimension, value: number))
+    }
+
+    private func entry(_ slot: UInt32, in board: Board, _ view: BoardView) -> Entry {
+        var entry = BoardView.entry(slot, rank: view.ranking(in: board).rank(of: slot, in: board), false, in: board)
+        if view.standingsColumn == nil { entry.display = whole.form.definition.display(of: entry.score) }
         return entry
     }
 }

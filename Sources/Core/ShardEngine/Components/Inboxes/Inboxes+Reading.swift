@@ -22,7 +22,13 @@ extension Inboxes {
         guard pieces.isEmpty else { return pieces }
         for stop in playedStops(of: user, in: whole, from: start).stops {
             pins.append(shard.residentLeaderboard(stop.number).members)
-            pieces += rewarded(at: stop).flatMap { shard.results.missing(forClaimsOf: user, key, $0, now: now) }
+            pieces += rewarded(at: stop, in: whole).flatMap {
+                shard.results.missing(forClaimsOf: user, key, $0, now: now)
+            }
+            for window in [nil] + whole.form.windowNames where window.map(whole.showsAllTime) != true {
+                let watched = watched(at: stop, in: window, of: whole)
+                if watched.isStandings { pieces += shard.missing(for: key, watched, now: now) }
+            }
         }
         return Array(Set(pieces))
     }
@@ -52,12 +58,14 @@ extension Inboxes {
                     return news
                 }
                 if window == 0 {
-                    news.rewards += rewarded(at: stop).flatMap { shard.results.claimable(by: user, key, $0, now: now) }
+                    news.rewards += rewarded(at: stop, in: whole).flatMap {
+                        shard.results.claimable(by: user, key, $0, now: now)
+                    }
                 }
                 lookupCount += 16 + friends.count
                 news.comparisonCount += friends.count
-                let ranking = WatchedRanking(
-                    window: windows[window], dimension: stop.level.dimension, value: stop.level.value)
+                let watched = watched(at: stop, in: windows[window], of: whole)
+                let ranking = WatchedRanking(window: watched.window, dimension: watched.dimension, value: watched.value)
                 guard level?.settings?.isRetired != true, let view = view(of: ranking, in: whole, now: now),
                     let update = reader.read(ranking, view, existingSince: since, into: &news.overtakings)
                 else { continue }
@@ -69,9 +77,18 @@ extension Inboxes {
         return news
     }
 
-    private func rewarded(at stop: Stop) -> [BoardSelector] {
+    /// At the leaderboard's own stop, the standings take the place of the mix of all levels.
+    private func watched(at stop: Stop, in window: String?, of whole: Leaderboard) -> BoardSelector {
+        let board = BoardSelector(window: window, dimension: stop.level.dimension, value: stop.level.value)
+        return stop.level.isDefault && whole.form.definition.mainRanking(in: window) == .standings
+            ? board.standings : board
+    }
+
+    private func rewarded(at stop: Stop, in whole: Leaderboard) -> [BoardSelector] {
         if stop.place.window > 0 { return [] }
-        return stop.level.isDefault ? [stop.level, stop.level.standings] : [stop.level]
+        guard stop.level.isDefault else { return [stop.level] }
+        let clans = whole.form.definition.contest.groups.map { stop.level.clans(by: $0.dimension) }
+        return [stop.level, stop.level.standings] + clans
     }
 
     /// Those of a step's stops that know the player, and where the next step begins.

@@ -58,7 +58,7 @@ package struct Inboxes {
             for note in whole.members.notes.first(256, withPrefix: prefix) where keys.count < 16 {
                 guard let ranking = try? WatchedRanking.decode(Array(note.key[prefix.count...])) else { continue }
                 let level = BoardSelector(dimension: ranking.dimension, value: ranking.value)
-                let hasLevel = level.isDefault || shard.levelNumber(of: level, in: whole) != nil
+                let hasLevel = level.isDefault || level.isStandings || shard.levelNumber(of: level, in: whole) != nil
                 if !hasLevel || ranking.window.map(whole.form.windowNames.contains) == false { keys.append(note.key) }
             }
         }
@@ -108,9 +108,10 @@ package struct Inboxes {
         }
     }
 
-    /// Nil for a snapshot, and while a window has no running season.
+    /// Nil for a snapshot, for a mix of levels that decides nothing, and while a window has no running season.
     func view(of ranking: WatchedRanking, in whole: Leaderboard, now: Timestamp) -> BoardView? {
         if let window = ranking.window, whole.showsAllTime(window) { return nil }
+        if ranking.dimension == nil, whole.form.definition.isDecidedOnLevels(in: ranking.window) { return nil }
         let selector = BoardSelector(window: ranking.window, dimension: ranking.dimension, value: ranking.value)
         guard let view = try? shard.view(of: whole, selector, now: now) else { return nil }
         return view.season?.end ?? .never > whole.time(at: now) ? view : nil

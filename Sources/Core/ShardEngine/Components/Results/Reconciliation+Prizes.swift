@@ -97,6 +97,7 @@ extension Reconciliation {
             else { continue }
             shard.close(leaderboard.seasons[index], of: leaderboard, into: &record)
         }
+        shard.removeNotes(Note.conclusion(of: open.note), of: whole, &record)
     }
 
     /// False if somebody else could now claim a place that one of these players was paid for.

@@ -75,6 +75,10 @@ extension Note {
     static func levelPass(of season: SeasonNote) -> [UInt8] { levelPasses + season.prefix }
 
     static let withheldResults: [UInt8] = [0xEB]
+
+    /// The settled seasons that still owe their `result.settled`.
+    static let conclusions: [UInt8] = [0xED]
+    static func conclusion(of season: SeasonNote) -> [UInt8] { conclusions + season.prefix }
 }
 
 extension SeasonNote {

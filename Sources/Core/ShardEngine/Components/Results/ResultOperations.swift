@@ -31,3 +31,15 @@ struct SettleLevelOperation: SimpleOperation, FieldCoded {
     static let layout = Layout(Self.init, .fixed(\.leaderboard), .text(\.identity), .value(\.settled))
         .then(.value(\.settled.scope))
 }
+
+/// Operation 127, announces a season's whole result. It changes no state.
+struct ConcludeOperation: SimpleOperation, FieldCoded {
+    var tag: OperationTag { .conclude }
+    let leaderboard: UInt32
+    let identity: String
+    let result: SettledResult
+
+    func apply(to leaderboard: Leaderboard) {}
+
+    static let layout = Layout(Self.init, .fixed(\.leaderboard), .text(\.identity), .value(\.result))
+}

@@ -64,7 +64,7 @@ extension Results {
     {
         let slot = whole.seasons[index]
         let board =
-            scope == .leaderboard ? slot.board : try? shard.view(of: whole, slot.selector(scope), now: now).board
+            scope.isOnLevels ? try? shard.view(of: whole, slot.selector(scope), now: now).board : slot.board
         return board.map { Winners($0, as: scope, ofSeasonAt: index, in: whole, of: shard) }
     }
 
@@ -113,6 +113,7 @@ extension Results {
         if season.isSealing { result.levels?.checksum = pass.checksum }
         shard.note(note.result, result, in: whole, &record)
         restartLevelPass(of: season.slot, in: whole, &record)
+        if !season.isSealing { conclude(season.slot, in: whole, &record) }
         return true
     }
 
@@ -159,7 +160,7 @@ private struct PassedSeason {
 
 extension LevelPass {
     /// Each level, and then the standings. Values keep their numbers, and a new level has no closed season.
-    fileprivate mutating func next(in whole: Leaderboard) -> RewardScope? {
+    mutating func next(in whole: Leaderboard) -> RewardScope? {
         let (names, members) = (whole.form.definition.dimensions, whole.members)
         while dimension < names.count {
             let isOfRun = whole.form.definition.runDimensions.contains(names[dimension])
@@ -188,6 +189,7 @@ extension Leaderboard {
     /// Whether a surplus season of this leaderboard, or of one of its levels, must stay for the sake of a result.
     func needs(_ slot: SeasonSlot, ofLevel isLevel: Bool, at now: Timestamp) -> Bool {
         if isHeld(slot) || !isLevel && owesPrizes(of: slot, at: now) { return true }
+        if hasNotes, members.notes[Note.conclusion(of: slot.note)] != nil { return true }
         guard form.hasLevels else { return false }
         guard isLevel else { return members.notes[Note.levelPass(of: slot.note)] != nil }
         guard let own = index(ofSeason: slot.season.id, window: slot.window).map({ seasons[$0] }) else { return false }

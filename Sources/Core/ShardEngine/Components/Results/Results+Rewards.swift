@@ -14,15 +14,15 @@ extension Results {
         (page.season, page.isFinal) = (selected.season?.id, selected.state == .settled)
         guard let slot = selected.slot else { return page }
         let (winners, scope) = (selected.winners, selected.scope)
-        let users = user.map { [$0] } ?? winners?.places.users(at: places) ?? []
+        let (users, hasMore) = user.map { ([$0], false) } ?? winners?.users(at: places) ?? ([], false)
         page.winners = users.compactMap { user in
             let claim = leaderboard.claim(of: user, in: slot, scope) ?? winners?.place(of: user)?.earnedClaim
             return claim.map { RewardPage.Winner(user: user, claim: $0) }
         }
-        // Without cohorts, nobody wins after somebody who doesn't.
-        let hasCohorts = scope == .leaderboard && slot.window == leaderboard.definition.cohortWindow
-        let mayGoOn = page.winners.last?.user == users.last || hasCohorts || winners?.hasWithheldPrize == true
-        if user == nil, places.upperBound < winners?.places.visibleCount ?? 0, mayGoOn { page.next = places.upperBound }
+        // Without cohorts or clans, nobody wins after somebody who doesn't.
+        let hasSections = winners?.clans != nil || winners?.places.cohortDimension != nil
+        let mayGoOn = page.winners.last?.user == users.last || hasSections || winners?.hasWithheldPrize == true
+        if hasMore, mayGoOn { page.next = places.upperBound }
         return page
     }
 }
@@ -46,7 +46,11 @@ extension Leaderboard {
         let isOnTime = settlement.cause == .closing && settlement.at == result.closedAt
         let length = Duration.milliseconds(end.milliseconds - slot.season.start.milliseconds)
         if now < (isOnTime ? slot.closesAt : settlement.at).advanced(by: length / 2) { return true }
-        return members.notes.values(withPrefix: Note.withheldResults).contains {
+        return hasWithheldResult(in: slot)
+    }
+
+    func hasWithheldResult(in slot: SeasonSlot) -> Bool {
+        members.notes.values(withPrefix: Note.withheldResults).contains {
             (Note.value(validated: $0) as WithheldResult).season == slot.name
         }
     }

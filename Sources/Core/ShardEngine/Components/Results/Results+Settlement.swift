@@ -47,13 +47,16 @@ extension Results {
     /// Settles or announces a result, unless a prize is still held. Precondition: its pieces are loaded.
     func release(_ withheld: WithheldResult, in whole: Leaderboard, into record: inout RecordBuilder) {
         guard let index = whole.index(ofSeason: withheld.season.id, window: withheld.season.window),
-            let result = whole[whole.seasons[index].note.result],
-            let winners = winners(of: withheld.scope, inSeasonAt: index, of: whole, at: record.time)
+            let result = whole[whole.seasons[index].note.result]
         else { return shard.removeNotes(withheld.key, of: whole, &record) }
-        if winners.isWithheld { return }
+        let winners = winners(of: withheld.scope, inSeasonAt: index, of: whole, at: record.time)
+        if winners?.isWithheld == true { return }
         shard.removeNotes(withheld.key, of: whole, &record)
         switch (withheld.scope == .leaderboard, result.settlement) {
-        case (false, let settlement?): announce(winners, settlement, of: whole.seasons[index], in: whole, &record)
+        case (false, let settlement?):
+            if let winners { announce(winners, settlement, of: whole.seasons[index], in: whole, &record) }
+            conclude(whole.seasons[index], in: whole, &record)
+        case (true, _) where winners == nil: break
         case (true, nil) where result.hold == .reviews:
             settleUnlessReviewsAreOpen(seasonAt: index, by: .reviews, in: whole, into: &record)
         case (true, nil) where result.hold == nil:
@@ -91,6 +94,7 @@ extension Results {
         if leaderboard[slot.note.result]?.levels?.stage == .sealed {
             restartLevelPass(of: slot, in: leaderboard, &record)
         }
+        conclude(slot, in: leaderboard, &record)
     }
 }
 

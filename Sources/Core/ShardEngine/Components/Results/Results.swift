@@ -34,9 +34,10 @@ package struct Results {
         result.openReviewCount = leaderboard.countOpenReviews(of: slot)
         guard let winners = selected.winners else { return result }
         (result.leagues, result.playerCount) = (winners.promotions?.ladder.leagues, winners.places.playerCount)
-        result.places = (user.map { [$0] } ?? winners.places.users(at: offsets)).compactMap(winners.place)
+        let (users, hasMore) = user.map { ([$0], false) } ?? winners.users(at: offsets)
+        result.places = users.compactMap(winners.place)
         if user == nil, offsets.contains(0) { result.hiddenClaims = winners.hiddenClaims }
-        if user == nil, offsets.upperBound < winners.places.visibleCount { result.next = offsets.upperBound }
+        if hasMore { result.next = offsets.upperBound }
         return result
     }
 
@@ -54,7 +55,9 @@ package struct Results {
         if !rewards.isEmpty { shard.note(slot.note.rewards, rewards, in: leaderboard, &record) }
         let now = leaderboard.time(at: record.time)
         let closesEarly = contest.earlyClosing(of: slot.season, window: slot.window) != nil
-        guard hold != nil || closesEarly || leaderboard.hasResult(slot) else { return }
+        guard hold != nil || closesEarly || leaderboard.hasResult(slot) else {
+            return conclude(slot, in: leaderboard, &record)
+        }
         var result = StoredResult(closedAt: now, hold: hold)
         // Levels don't know that a tournament closes early.
         if rewards.involveLevels || closesEarly && contest.standings != nil {
@@ -77,7 +80,12 @@ package struct Results {
         if case .level(let dimension, _) = scope, !leaderboard.form.definition.runDimensions.contains(dimension) {
             throw .unknownDimension
         }
-        let view = try shard.view(of: leaderboard, selector, now: now)
+        let view =
+            if let clans = selector.clanDimension {
+                try shard.groups.table(selector, by: clans, of: leaderboard, now: now).view
+            } else {
+                try shard.view(of: leaderboard, selector, now: now)
+            }
         let season = view.season
         return SelectedSeason(
             shard: shard, leaderboard: leaderboard, scope: scope, board: view.board, window: window, season: season,
@@ -115,7 +123,7 @@ struct SelectedSeason {
         return Winners(entries, as: scope, ofSeasonAt: index, in: leaderboard, of: shard)
     }
 
-    private var entries: Board? { scope == .leaderboard ? slot?.board : board }
+    private var entries: Board? { scope.isOnLevels ? board : slot?.board }
 
     /// What holds the ranking's prizes, or those of one winner.
     func holds(for winner: [UInt8]? = nil, visiting placeCountMax: Int = 0) -> PrizeHolds {
@@ -187,7 +195,7 @@ extension Results: ShardComponent {
             .notes([
                 "F": StoredResult.self,
                 "J": ReviewWait.self, "r": [Reward].self, "V": nil, "Y": nil,
-                "\u{B9}": LevelPass.self, "\u{EB}": WithheldResult.self,
+                "\u{B9}": LevelPass.self, "\u{EB}": WithheldResult.self, "\u{ED}": SeasonName.self,
             ])
         ]
     }
@@ -222,10 +230,10 @@ extension Results: ShardComponent {
     func holds(on prize: Prize) -> PrizeHolds {
         guard let slot = prize.slot else { return [] }
         let leaderboard = prize.leaderboard
-        if prize.scope != .leaderboard, leaderboard[slot.note.result]?.levels?.stage == .sealing { return .notFinal }
+        if prize.scope.isOnLevels, leaderboard[slot.note.result]?.levels?.stage == .sealing { return .notFinal }
         if leaderboard.isHeld(slot) { return .held }
         // A level pays nobody before it has named all its winners.
-        if prize.scope != .leaderboard, prize.winner != nil, let board = prize.board, let index = prize.index,
+        if prize.scope.isOnLevels, prize.winner != nil, let board = prize.board, let index = prize.index,
             leaderboard.members.notes[WithheldResult(season: slot.name, scope: prize.scope).key] != nil,
             Winners(board, as: prize.scope, ofSeasonAt: index, in: leaderboard, of: shard).isWithheld
         {

@@ -8,8 +8,10 @@ import ShardModel
 /// shows no reward, and the result isn't announced.
 final class Winners {
     let places: SeasonPlaces
-    /// Whether `place` or `settled` has met a prize that is held.
-    private(set) var hasWithheldPrize = false
+    /// Nil unless clans are ranked, whose members share their place.
+    let clans: ClanTable?
+    /// How often `place` or `settled` has met a prize that is held.
+    private(set) var withheldCount = 0
     private(set) lazy var rewards = leaderboard.rewards(of: season).won(in: places.scope)
     private(set) lazy var promotions = Promotions(by: places)
     private let shard: Shard
@@ -21,12 +23,62 @@ final class Winners {
     init(_ board: Board, as scope: RewardScope, ofSeasonAt index: Int, in leaderboard: Leaderboard, of shard: Shard) {
         places = SeasonPlaces(board, as: scope, ofSeasonAt: index, in: leaderboard, kept: board.keptTotals)
         self.shard = shard
+        clans =
+            if case .clans(let dimension) = scope {
+                ClanTable(of: board, by: dimension, in: leaderboard.seasons[index], of: leaderboard)
+            } else {
+                nil
+            }
+    }
+
+    var hasWithheldPrize: Bool { withheldCount > 0 }
+
+    /// Cohorts and clans each have winners of their own, who come first in it. Other rankings are one section.
+    var sectionCount: Int { clans?.count ?? (places.cohortDimension == nil ? 1 : places.ranking.forest.treeCount) }
+
+    func users(inSection section: Int, at offsets: Range<Int>) -> [[UInt8]] {
+        let view = view(ofSection: section)
+        return view.entries(offsets.clamped(to: 0..<view.total), metadata: false).map(\.user)
+    }
+
+    /// Whether a section or any after it may have winners.
+    func mayHaveWinners(fromSection section: Int) -> Bool {
+        guard section < sectionCount else { return false }
+        guard let clans, let rank = clans.clans(at: section..<section + 1).first.flatMap(clans.row)?.rank else {
+            return true
+        }
+        return rewards.contains { $0.reaches(Rank(rank), ahead: rank - 1, of: clans.count, league: nil) }
+    }
+
+    /// The visible players at some offsets of the whole ranking, and whether more follow.
+    func users(at offsets: Range<Int>) -> (users: [[UInt8]], hasMore: Bool) {
+        guard clans != nil else { return (places.users(at: offsets), offsets.upperBound < places.visibleCount) }
+        var (users, start) = ([[UInt8]](), 0)
+        for section in 0..<sectionCount where start <= offsets.upperBound {
+            let own = start..<start + view(ofSection: section).total
+            let wanted = offsets.clamped(to: own)
+            users += self.users(inSection: section, at: wanted.lowerBound - start..<wanted.upperBound - start)
+            start = own.upperBound
+        }
+        return (users, start > offsets.upperBound)
+    }
+
+    private func view(ofSection section: Int) -> BoardView {
+        var view = BoardView(board: board, season: nil, sharesRanks: false)
+        view.dimension = clans?.dimension ?? places.cohortDimension
+        view.tree = clans.map { $0.clans(at: section..<section + 1).first ?? .max } ?? UInt32(section)
+        return view
     }
 
     /// Nil without a visible entry.
     func place(of user: [UInt8]) -> SeasonResult.Place? {
-        guard let slot = places.slot(of: user), !places.ranking.isHidden(slot), let position = places.position(of: slot)
+        guard let slot = places.slot(of: user), !places.ranking.isHidden(slot), let own = places.position(of: slot)
         else { return nil }
+        var position = own
+        if case .clans = places.scope {
+            guard let clans, let row = clans.clan(of: user).flatMap(clans.row) else { return nil }
+            position = .init(rank: row.rank, ahead: row.rank - 1, total: clans.count, score: row.score, tree: 0)
+        }
         var place = SeasonResult.Place(user: user, rank: position.rank, score: position.score)
         let cohort = places.cohort(of: position.tree)
         (place.cohort, place.league, place.claim) = (cohort?.number, cohort?.league, claim(of: user))
@@ -36,12 +88,22 @@ final class Winners {
         }
         let earned = rewards.firstIndex {
             $0.reaches(Rank(position.rank), ahead: position.ahead, of: position.total, league: place.league)
-                && places.reaches($0.minimumScore, position)
+                && places.reaches($0.minimumScore, own)
         }
         guard let earned, !withholdsPrize(of: user) else { return place }
         place.reward = rewards[earned]
         if let claim = place.claim { place.isUpgradable = earned < rewards.firstIndex(of: claim.reward) ?? 0 }
         return place
+    }
+
+    /// What a player has claimed, or else can claim.
+    func prize(of user: [UInt8]) -> WinnerPage.Winner? {
+        let place = place(of: user)
+        guard let claim = claim(of: user) ?? place?.earnedClaim else { return nil }
+        var winner = WinnerPage.Winner(user: user, claim: claim)
+        (winner.score, winner.cohort, winner.league) = (place?.score, place?.cohort, place?.league)
+        winner.clan = clans.flatMap { table in table.clan(of: user).flatMap(table.row) }?.name
+        return winner
     }
 
     var isWithheld: Bool { settled(Settlement(at: season.closesAt, cause: .closing)) == nil }
@@ -103,7 +165,7 @@ final class Winners {
         let prize = Prize(
             leaderboard: leaderboard, index: places.index, scope: places.scope, board: board, winner: winner)
         guard season.isClosed, shard.prizeHolds(on: prize, besides: Results.self).contains(.held) else { return false }
-        hasWithheldPrize = true
+        withheldCount += 1
         return true
     }
 

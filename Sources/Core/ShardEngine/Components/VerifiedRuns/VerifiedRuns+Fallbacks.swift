@@ -307,7 +307,8 @@ extension Leaderboard {
     /// Whether a player has claimed a reward that depends on their entry in a season.
     fileprivate func hasPaid(_ user: [UInt8], in slot: SeasonSlot, on level: FeedEvent.Dimension?) -> Bool {
         let scopes: [RewardScope] =
-            level.map { [.level(dimension: $0.name, value: $0.value), .standings] } ?? [.leaderboard]
+            level.map { [.level(dimension: $0.name, value: $0.value), .standings] }
+            ?? [.leaderboard] + form.definition.dimensions.map { .clans(dimension: $0) }
         return slot.isClosed && scopes.contains { claim(of: user, in: slot, $0) != nil }
     }
 

@@ -11,6 +11,7 @@ extension Shard {
         try propose(.creation(key), into: &record)
         let problems = definition.problems()
         if !problems.isEmpty { throw .invalidDefinition(problems) }
+        guard mayWrite(revision: definition.logRevision) else { throw .objection(.olderNodes) }
         try requireRoomForLeaderboard(in: key.project)
         try quotas.requireBudget(forLeaderboard: key)
         try quotas.requireNoExcess(in: key.project)
@@ -38,6 +39,7 @@ extension Shard {
         if current.isPlainSet { throw .immutable(field: "definition of a plain sorted set") }
         let problems = definition.problems()
         if !problems.isEmpty { throw .invalidDefinition(problems) }
+        guard mayWrite(revision: definition.logRevision) else { throw .objection(.olderNodes) }
         let moved = current.eventsMoved(by: definition)
         try checkUnchanged(current, definition, except: moved)
         for event in moved { try checkDates(of: event, in: leaderboard, at: record.time) }

@@ -210,6 +210,10 @@ package struct EventDecoder: Sendable {
             guard let board = try boards.board(settling.leaderboard) else { return }
             let type = settling.settled.scope.eventTypes.settled
             add(type, of: board, .seasonSettled(settling.settled), identity: settling.identity)
+        case .conclude:
+            let conclusion = try ConcludeOperation(from: &reader)
+            guard let board = try boards.board(conclusion.leaderboard) else { return }
+            add(.resultSettled, of: board, .resultSettled(conclusion.result), identity: conclusion.identity)
         case .upgradeClaim:
             let change = try UpgradeOperation(from: &reader)
             guard let board = try boards.board(change.leaderboard) else { return }

@@ -15,7 +15,11 @@ extension Shard {
         leaderboards[number] = .resident(loaded.leaderboard)
         bookkeeping.storedCount -= 1
         dimensionValues.noteChange(of: loaded.leaderboard, isLoaded: true)
-        if loaded.leaderboard.hasNotes { mayHaveNotes = true }
+        if loaded.leaderboard.hasNotes {
+            mayHaveNotes = true
+            // Checkpoints of 0.3.0 don't say which results are held.
+            results.watch(stored.key)
+        }
         largeSnapshots.watch(loaded.leaderboard)
     }
 

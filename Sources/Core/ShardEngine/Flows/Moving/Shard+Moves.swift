@@ -274,6 +274,7 @@ extension Shard {
         register(leaderboard)
         if leaderboard.reviewSummary != nil { reviews.listAsReviewed(leaderboard.key) }
         leaderboard.listBacklog(in: self)
+        if leaderboard.hasNotes { results.watch(leaderboard.key) }
         if leaderboard.hasNotes { mayHaveNotes = true }
         largeSnapshots.watch(leaderboard)
         changed(leaderboard)

@@ -26,6 +26,10 @@ extension Shard {
         seenBy viewer: [UInt8]? = nil, metadata: Bool, now: Timestamp
     ) throws(Refusal) {
         let leaderboard = try use(key, now: now)
+        if selector.dimension != nil, let clans = selector.clanDimension {
+            page = try clanPage(of: leaderboard, selector, by: clans, request, seenBy: viewer, now: now)
+            return
+        }
         let cover = leaderboard.overlay?.cover()
         defer { cover?.lift() }
         var view = try view(of: leaderboard, selector, now: now)
@@ -55,6 +59,9 @@ extension Shard {
         _ key: LeaderboardKey, _ selector: BoardSelector, users: [[UInt8]], metadata: Bool, now: Timestamp
     ) throws(Refusal) -> (entries: [Entry?], total: Int, season: Season?) {
         let leaderboard = try use(key, now: now)
+        if let clans = selector.clanDimension {
+            return try clanEntries(of: users, in: leaderboard, selector, by: clans, now: now)
+        }
         let cover = leaderboard.overlay?.cover()
         defer { cover?.lift() }
         let view = try view(of: leaderboard, selector, now: now)

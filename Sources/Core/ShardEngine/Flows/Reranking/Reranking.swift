@@ -20,6 +20,7 @@ package struct Reranking {
         if leaderboard.draft?.state.id == id { return }
         if leaderboard.isClearingLevel { throw .objection(.busy) }
         let base = plan.base ?? leaderboard.definition
+        guard shard.mayWrite(revision: plan.rules.logRevision) else { throw .objection(.olderNodes) }
         let (old, new) = plan.adoptedAt == nil ? (base, plan.rules) : (plan.rules, base)
         guard !leaderboard.isPlainSet, [old, new].allSatisfy(leaderboard.definition.hasSameShape) else {
             throw .immutable(field: "columns")

@@ -13,7 +13,7 @@ package import ShardModel
 //   varint  leaderboards, then for each: varint number, run project, run id, varint manifest serial, i64 next closing
 //           or Int64.max, deadline as in operation 10 (not in version 1), size: u8 1 if it is exact,
 //           varint entries, varint stored bytes (from version 3 on). If that u8 has 2 more, a ReviewSummary follows,
-//           and if it has 4 more, a RunBacklog as a run
+//           and if it has 4 more, a RunBacklog as a run. 8 more says that a result is held
 //   varint  pieces that only the previous checkpoint needs, then for each: u8 kind, varint serial
 //   run     remembered requests (RequestTable), uploads (UploadTable), usage (UsageTable; from version 3 on),
 //           banned users (BannedUsers; from version 4 on), moves (MoveState; from version 5 on),
@@ -110,7 +110,8 @@ extension StoredLeaderboard {
         writer.writeVarint(manifest)
         writer.write((nextDue ?? .never).milliseconds)
         writer.writeOptional(deadline)
-        writer.write(UInt8(size.isExact ? 1 : 0) | (reviews == nil ? 0 : 2) | (runBacklog == nil ? 0 : 4))
+        let flags: UInt8 = (size.isExact ? 1 : 0) | (reviews == nil ? 0 : 2) | (runBacklog == nil ? 0 : 4)
+        writer.write(hasHeldResult ? flags | 8 : flags)
         writer.writeVarint(UInt64(size.entries))
         writer.writeVarint(UInt64(size.storedBytes))
         reviews?.write(to: &writer)
@@ -132,6 +133,7 @@ extension StoredLeaderboard {
             isExact: flags & 1 != 0)
         if flags & 2 != 0 { reviews = try ReviewSummary(from: &reader) }
         if flags & 4 != 0 { runBacklog = try RunBacklog.decode(reader.readArray()).encoded }
+        hasHeldResult = flags & 8 != 0
     }
 }
 

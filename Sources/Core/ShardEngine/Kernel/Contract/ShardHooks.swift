@@ -8,6 +8,8 @@ protocol ShardHooks {
     /// After every operation on a leaderboard, level or set.
     static func didChange(_ leaderboard: Leaderboard, in shard: Shard)
     static func didAdvanceTime(to now: Timestamp, in shard: Shard)
+    /// After a `NoteOperation`.
+    static func didLogNote(_ key: [UInt8], of leaderboard: Leaderboard, in shard: Shard)
 
     /// A key has appeared or gone, or has left or entered memory.
     static func didChangeIndex(of shard: Shard)

@@ -223,6 +223,7 @@ package struct StoredLeaderboard: Hashable, Sendable {
     var reviews: ReviewSummary?
     /// A `RunBacklog`, encoded because few leaderboards have one.
     var runBacklog: [UInt8]?
+    var hasHeldResult = false
 
     /// Whether loading it takes more than a few dozen milliseconds.
     package var isLarge: Bool { size.storedBytes > 8 << 20 }

@@ -75,6 +75,7 @@ enum OperationTag: UInt8 {
     case run = 124
     case dropRuns = 125
     case unchangedRun = 126
+    case conclude = 127
 }
 
 /// An operation that a record holds as its tag, followed by what `write` writes.

@@ -23,6 +23,10 @@ struct NoteOperation: SimpleOperation {
         leaderboard.changeNotes { if value == nil { $0.removeAll(withPrefix: key) } else { $0[key] = value } }
         Components.didChangeNote(key, of: leaderboard)
     }
+
+    func didApply(to leaderboard: Leaderboard, in shard: Shard) {
+        Components.didLogNote(key, of: leaderboard, in: shard)
+    }
 }
 
 extension NoteOperation {

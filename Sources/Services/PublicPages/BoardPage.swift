@@ -17,7 +17,9 @@ extension BoardPages {
             return nil
         }
         let level = request.level.map { String(decoding: $0, as: UTF8.self) }
-        let selector = board.selector(description.definition, level: level)
+        let wanted = request.user.map { String(decoding: $0, as: UTF8.self) }
+        let player = try await findable(wanted.flatMap { UserName.decoded(Array($0.utf8)) }, on: key)
+        let selector = try await ranking(of: board, description, level, for: player)
         let rows = request.rows
         guard let found = try await page(of: description, selector, .from(offset: 0, limit: max(rows, 10))) else {
             return nil
@@ -30,21 +32,22 @@ extension BoardPages {
         var first = found
         first.entries = Array(found.entries.prefix(10))
         let summary = BoardSummary(description: description, page: first, board: selector)
-        let wanted = request.user.map { String(decoding: $0, as: UTF8.self) }
         var own: Entry?
-        if let wanted, let id = UserName.decoded(Array(wanted.utf8)),
-            case let name = try await PlayerLinks(service, project: key.project)
-                .player(id, on: key.id, reading: ReadOptions(ageMax: .seconds(1))),
-            try await service.hidden(among: [name], in: key, ReadOptions(ageMax: .seconds(1))).isEmpty,
-            try await names.concealed(among: [name], in: key.project).isEmpty
-        {
-            own = try await page(of: description, selector, .around(user: name, radius: 0))?.entries.first
+        if let player {
+            own = try await page(of: description, selector, .around(user: player, radius: 0))?.entries.first
         }
         var search = NameSearch()
         if own == nil, let wanted, let last = wanted.lastIndex(where: { !$0.isWhitespace }) {
             let typed = String(wanted[...last].drop(while: \.isWhitespace))
-            search = await NameSearch(for: typed, on: description, selector, in: service, isPublic: true)
-            own = search.only
+            let players = selector.clanDimension == nil ? selector : selector.selecting(.leaderboard)
+            search = await NameSearch(for: typed, on: description, players, in: service, isPublic: true)
+            if let found = search.only, case let id = Array(EventDocument.text(of: found.user).utf8), id != request.user
+            {
+                // Their cohort or clan may change the page.
+                var byID = request
+                byID.user = id
+                return try await boardPage(board, of: project, byID)
+            }
         }
         let title = board.title ?? definition.title ?? board.leaderboard
         let end: HTML? = summary.end.map { end -> HTML in
@@ -53,9 +56,9 @@ extension BoardPages {
             return
                 " Ends in <strong><time datetime=\"\(end.description)\" data-left=\"long\">\(Words.span(left))</time></strong>."
         }
-        let choice = board.levelQuery(selector, definition)
+        let choice = board.choice(selector, definition).map { "&level=" + Form.encoded($0) } ?? ""
         let missing: HTML? = own == nil ? wanted.map { outcome(of: search, for: $0, on: board, choice) } : nil
-        let kept = choice.isEmpty ? nil : hiddenInput("level", selector.levelChoice)
+        let kept = board.choice(selector, definition).map { hiddenInput("level", $0) }
         let ground: HTML? = summary.ground.map { "<div class=\"ground\"><div class=\"wide\">\($0)</div></div>" }
         return HTML.document(
             "\(title) · \(project.name)", at: clock.now(), scripts: ["laurel.js", "board.js"], kind: "stage",
@@ -65,18 +68,47 @@ extension BoardPages {
               <header>
                 <p class="when" data-live>\(project.name) </p>
                 <h1 class="\(title.split(separator: " ").contains { $0.count > 9 } ? "long" : "")">\(title)</h1>
-                <p class="also"><strong><span data-total>\(Words.number(found.total))</span></strong> \(found.total == 1 ? "player is" : "players are") ranked.\(end)</p>
+                <p class="also"><strong><span data-total>\(Words.number(found.total))</span></strong> \(summary.rowNoun)\(found.total == 1 ? " is" : "s are") ranked.\(end)</p>
                 \(picker)<form class="input joined" action="/b/\(board.slug)">\(kept)
                   <label for="who">Find your rank</label>
                   <input id="who" name="user" value="\(own?.name ?? wanted ?? "")" autocomplete="off">
                   <button class="button">Find me</button>
                 </form>\(missing)
               </header>
-              \(table(board, selector, shown, of: own, summary, rows, definition))
+              \(table(board, selector, shown, of: own, player: player, summary, rows, definition))
             </main>
             \(ground)
             <footer><p class="wide"><a href="/docs/"><img src="\(PageFile.path)/laurel.svg" alt="Laurel" width="60" height="20"></a> powers these live rankings.</p></footer>
             """)
+    }
+
+    /// The player with an ID, unless the public must not find them.
+    func findable(_ id: [UInt8]?, on key: LeaderboardKey) async throws(ServiceError) -> [UInt8]? {
+        guard let id else { return nil }
+        let options = ReadOptions(ageMax: .seconds(1))
+        let player = try await PlayerLinks(service, project: key.project).player(id, on: key.id, reading: options)
+        guard try await service.hidden(among: [player], in: key, options).isEmpty,
+            try await names.concealed(among: [player], in: key.project).isEmpty
+        else { return nil }
+        return player
+    }
+
+    /// The ranking that a page shows. Visitors can't leave its own filter, or filter by other dimensions than levels.
+    func ranking(of board: PublicBoard, _ leaderboard: LeaderboardDescription, _ choice: String?, for player: [UInt8]?)
+        async throws(ServiceError) -> BoardSelector
+    {
+        let definition = leaderboard.definition
+        let window = board.window == WindowDefinition.allTimeName ? nil : board.window ?? definition.usualBoard.window
+        let own = BoardSelector(window: window, dimension: board.filter?.dimension, value: board.filter?.value)
+        guard board.filter == nil else { return own }
+        if let chosen = choice.flatMap(own.choosing), chosen == own || definition.isOnLevels(chosen) { return chosen }
+        do throws(ServiceError) {
+            return try await service.shownBoard(of: leaderboard, in: own, for: player)
+        } catch {
+            // The window may be gone, which the page then says.
+            guard case .refused = error else { throw error }
+            return own
+        }
     }
 
     private func picker(
@@ -133,14 +165,13 @@ extension BoardPages {
             isPublic: true,
             """
             <main><h1 class="unseen">\(title)</h1>\(picker)
-            \(table(board, selector, page, of: nil, nil, rowCount, definition))</main>
+            \(table(board, selector, page, of: nil, player: nil, nil, rowCount, definition))</main>
             """)
     }
 
     private func table(
-        _ board: PublicBoard, _ selector: BoardSelector, _ page: Page, of own: Entry?, _ summary: BoardSummary?,
-        _ rowCount: Int,
-        _ definition: LeaderboardDefinition
+        _ board: PublicBoard, _ selector: BoardSelector, _ page: Page, of own: Entry?, player: [UInt8]?,
+        _ summary: BoardSummary?, _ rowCount: Int, _ definition: LeaderboardDefinition
     ) -> HTML {
         let (scoring, isTotal) = (definition.scoring(of: page, in: selector), selector.isStandings)
         let format = ScoreFormat(page.entries.map(\.score) + (own.map { [$0.score] } ?? []), of: scoring)
@@ -153,11 +184,12 @@ extension BoardPages {
                 entry, format, isOwn: entry.user == own?.user, isTotal: isTotal,
                 x: places.indices.contains(index) ? places[index] : nil)
         }
-        let user = own.map { "&user=" + Form.encoded(EventDocument.text(of: $0.user)) } ?? ""
+        let user = (own == nil ? nil : player).map { "&user=" + Form.encoded(EventDocument.text(of: $0)) } ?? ""
+        let choice = board.choice(selector, definition).map { "&level=" + Form.encoded($0) } ?? ""
         return """
-            <table class="ranking" data-board="/b/\(board.slug)/live?limit=\(rowCount)\(user)\(board.levelQuery(selector, definition))" data-chart="first-ten"\(isTotal ? " data-standings" : "")\(ScoreFormat.attribute(for: scoring.columns))>
+            <table class="ranking" data-board="/b/\(board.slug)/live?limit=\(rowCount)\(user)\(choice)" data-chart="first-ten"\(isTotal ? " data-standings" : "")\(ScoreFormat.attribute(for: scoring.columns))>
               <caption class="unseen">Top \(page.entries.count)</caption>
-              <thead class="silent"><tr><th scope="col" class="place">Place</th><th scope="col">Player</th><th scope="col" class="num">Score</th></tr></thead>
+              <thead class="silent"><tr><th scope="col" class="place">Place</th><th scope="col">\(selector.clanDimension == nil ? "Player" : "Clan")</th><th scope="col" class="num">Score</th></tr></thead>
               <tbody>\(rows)</tbody>\(further)
             </table>
             """
@@ -167,17 +199,11 @@ extension BoardPages {
 extension PublicBoard {
     fileprivate var style: String? { colour == nil && accent == nil ? nil : "/b/\(slug)/colours.css" }
 
-    /// Keeps the visitor's choice in an address.
-    fileprivate func levelQuery(_ selector: BoardSelector, _ definition: LeaderboardDefinition) -> String {
-        selector.dimension == nil && definition.contest.standings == nil || filter != nil
-            ? "" : "&level=" + Form.encoded(selector.levelChoice)
-    }
-
-    /// The ranking that it shows. Visitors can't leave the page's own filter, or filter by other dimensions than levels.
-    func selector(_ definition: LeaderboardDefinition, level: String? = nil) -> BoardSelector {
-        let shown = window == WindowDefinition.allTimeName ? nil : window ?? definition.usualBoard.window
-        let own = BoardSelector(window: shown, dimension: filter?.dimension, value: filter?.value)
-        let chosen = level.map(own.choosing) ?? own.standings
-        return filter == nil && definition.isOnLevels(chosen) ? chosen : own
+    /// The visitor's choice to keep in addresses. Nil if the page would show the same without it.
+    fileprivate func choice(_ selector: BoardSelector, _ definition: LeaderboardDefinition) -> String? {
+        let isImplied =
+            selector.dimension == nil && [.scores, .cohort].contains(definition.mainRanking(in: selector.window))
+        let isMain = selector.dimension != nil && !definition.isOnLevels(selector)
+        return filter != nil || isImplied || isMain ? nil : selector.levelChoice
     }
 }

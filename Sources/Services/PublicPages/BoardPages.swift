@@ -85,12 +85,14 @@ package final class BoardPages: Site {
 
     package func project(of slug: String) -> ProjectID? { lookup(slug)?.project.id }
 
-    package func ranking(of slug: String, level: String?) async throws -> Ranking? {
+    package func ranking(of slug: String, _ choice: String?, for user: [UInt8]?) async throws -> Ranking? {
         guard let (project, board) = lookup(slug) else { return nil }
         let key = LeaderboardKey(project: project.id.text, id: board.leaderboard)
         let description = try await service.describe(key).value
         let isReversed = try await service.isShownReversed(description)
-        return (project.id, key, board.selector(description.definition, level: level), isReversed)
+        // Only a cohort depends on the player.
+        let player = description.definition.cohortWindow == nil ? nil : try await findable(user, on: key)
+        return (project.id, key, try await ranking(of: board, description, choice, for: player), isReversed)
     }
 
     private func demonstrate(_ parts: [String], _ visitor: SiteVisitor) async throws -> SitePage? {
@@ -170,7 +172,7 @@ extension PageKey {
         if !isOverlay { user = query["user"].map { Array($0.utf8) } }
         guard board.filter == nil else { return }
         hasPicker = !isOverlay || query["overlay"] == "picker"
-        level = query["level"].map { Array($0.utf8) }
+        level = (query["ranking"] ?? query["level"]).map { Array($0.utf8) }
         levelPrefix = query.trimmed("levels").map { Array($0.utf8) }
     }
 }

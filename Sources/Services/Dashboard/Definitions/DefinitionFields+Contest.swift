@@ -102,7 +102,7 @@ extension DefinitionFields {
     private func rewards(_ contest: inout Contest, _ windows: References, _ levels: References, _ minimum: Minimum) {
         let leagueWindow = contest.tournament?.leagues == nil ? nil : contest.tournament?.window
         var blank = Reward(name: "", window: contest.tournament?.window ?? windows.first?.1 ?? "")
-        let hasStandings = contest.standings != nil
+        let (hasStandings, clans) = (contest.standings != nil, contest.groups.map(\.dimension))
         // Otherwise the prize would go to whoever plays the shortest level.
         blank.dimension = contest.standings?.dimension
         let list = FormBinder.List(
@@ -110,7 +110,7 @@ extension DefinitionFields {
         form.card("Rewards", "Players get the first reward they qualify for, so list the best first.") {
             form.list(list, &contest.rewards) { reward, _ in
                 form.input("name", "Name", &reward.name, .plain)
-                scope(&reward, levels, hasStandings: hasStandings)
+                scope(&reward, levels, hasStandings: hasStandings, clans: clans)
                 winners(&reward)
                 window(&reward.window, among: windows)
                 prize(&reward.prize)

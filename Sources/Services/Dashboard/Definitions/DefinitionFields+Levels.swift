@@ -1,5 +1,6 @@
 import Leaderboards
 import PageParts
+import ShardModel
 
 /// The overall standings, and the ranking in which a reward is won.
 extension DefinitionFields {
@@ -40,17 +41,41 @@ extension DefinitionFields {
         rule.points = isByPoints ? points : nil
     }
 
-    func scope(_ reward: inout Reward, _ levels: References, hasStandings: Bool) {
-        if levels.isEmpty, reward.scope == .leaderboard { return }
+    func mainRanking(of definition: inout LeaderboardDefinition) {
+        let contest = definition.contest
+        var names: [(RankingName, String)] = [(.scores, "players by their scores")]
+        if contest.standings != nil { names.append((.standings, "overall standings")) }
+        names += contest.groups.map { (.clans(by: $0.dimension), "by \($0.dimension)") }
+        if definition.cohortWindow != nil { names.append((.cohort, "the player’s cohort")) }
+        if let named = contest.mainRanking, !names.contains(where: { $0.0 == named }) {
+            names.append((named, named.text))
+        }
+        let choices: [FormBinder.Choice<RankingName?>] = names.map { ($0.text, $0, $1) }
+        form.conditional {
+            form.card("Main ranking", "Pages, chat and results name the leader of this ranking.") {
+                form.select(
+                    fieldName(.mainRanking), "Main ranking", &definition.contest.mainRanking,
+                    [("", nil, "follows from the rules")] + choices)
+                let main = definition.mainRanking(in: definition.usualBoard.window)
+                return [names.first { $0.0 == main }?.1 ?? "a leader on each level"]
+            }
+            return names.count > 1 || !definition.runDimensions.isEmpty
+        }
+    }
+
+    func scope(_ reward: inout Reward, _ levels: References, hasStandings: Bool, clans: [String]) {
+        if levels.isEmpty, clans.isEmpty, reward.scope == .leaderboard { return }
         var choices: [FormBinder.Choice<RewardScope>] = levels.map {
             ($0, .level(dimension: $1, value: ""), "on each \($2)")
         }
         if hasStandings { choices.append(("overall", .standings, "overall")) }
-        choices.append(("any", .leaderboard, "on mixed levels"))
+        choices += clans.map { (RankingName.clans(by: $0).text, .clans(dimension: $0), "by \($0), for each member") }
+        choices.append(("any", .leaderboard, levels.isEmpty ? "by single players" : "on mixed levels"))
         var scope: RewardScope = reward.dimension.map { .level(dimension: $0, value: "") } ?? reward.scope
         form.select("dimension", "Won", &scope, choices)
         reward.dimension = if case .level(let dimension, _) = scope { dimension } else { nil }
         reward.isForStandings = scope == .standings
+        reward.clans = if case .clans(let dimension) = scope { dimension } else { nil }
         form.shown(if: reward.dimension != nil) {
             form.input(
                 "value", "Only on this level", &reward.value, FieldFormat.plain.optional,

@@ -36,6 +36,7 @@ struct DefinitionFields {
         if !exists, definition.cohortWindow != nil, !definition.dimensions.contains(Tournament.cohortDimension) {
             definition.dimensions.append(Tournament.cohortDimension)
         }
+        mainRanking(of: &definition)
         submissions(&definition)
         runs(&definition.contest.runs, windows)
         retention(&definition.expiry, hasSeasons: !windows.isEmpty)

@@ -49,6 +49,10 @@ enum Template: String, CaseIterable {
             (clans.top, clans.switchesNextSeason) = (10, true)
             (definition.columns[0].operator, definition.dimensions) = (.sum, [clans.dimension])
             definition.contest.groups = [clans]
+            var victory = reward("victory", rank: 1, coins: 200)
+            // Joining the leaders on the last day isn't enough.
+            (victory.clans, victory.minimumScore) = (clans.dimension, .integer(1))
+            definition.contest.rewards = [victory]
         }
         // Anybody can join a rival clan, for example, and must not be able to take its points away.
         if definition.columns[0].operator == .sum { definition.columns[0].minimum = .integer(0) }

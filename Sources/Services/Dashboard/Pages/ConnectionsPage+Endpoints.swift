@@ -4,12 +4,13 @@ import EventHistories
 import Formats
 import HummingbirdCore
 import PageParts
+import ShardModel
 import UseCases
 
 /// The webhook endpoints.
 extension ConnectionsPage {
     private static let choices = [
-        (types: "season.closed", words: "Ended seasons"), (types: "leader.changed", words: "New leaders"),
+        (types: "result.settled", words: "Results of seasons"), (types: "leader.changed", words: "New leaders"),
         (types: "level.leader_changed", words: "New leaders of levels"),
         (types: WebhookEndpoint.runType, words: "Runs to verify"), (types: "", words: "All events"),
     ]
@@ -51,7 +52,7 @@ extension ConnectionsPage {
             : dataTable(rows, "Endpoint", .extra("Events"), .number("Delivered (7 days)"), .extraNumber("Latency"))
         let empty: HTML? =
             endpoints.isEmpty
-            ? "<p>No endpoints yet. Add one to notify your server when a season ends, so it can <a href=\"/docs/build/rewards\">grant rewards</a>.</p>"
+            ? "<p>No endpoints yet. Add one to notify your server when a season’s result is settled, so it can <a href=\"/docs/build/rewards\">grant rewards</a>.</p>"
             : nil
         return """
             <section aria-labelledby="told"><h2 id="told">Webhooks</h2>\(cases)\(table)\(empty)</section>
@@ -98,7 +99,10 @@ extension ConnectionsPage {
             throw AdminProblem(.invalidFields, "Enter the endpoint’s URL.")
         }
         let choice = context.form["types"] ?? ""
-        guard choices.contains(where: { $0.types == choice }) else { throw AdminProblem.notFound }
+        // A form from before an upgrade may still be open.
+        guard choices.contains(where: { $0.types == choice }) || choice == EventType.seasonClosed.name else {
+            throw AdminProblem.notFound
+        }
         let types = choice.isEmpty ? [] : [choice]
         guard let format = WebhookEndpoint.Format(rawValue: context.form["format"] ?? "standard") else {
             throw AdminProblem(.invalidFields, "Choose a format.")

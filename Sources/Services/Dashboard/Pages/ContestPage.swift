@@ -11,7 +11,7 @@ struct ContestPage: SimplePage {
     /// One for each group rule.
     let groups: [GroupPage]
     /// The first winners of the current and previous seasons.
-    var rewards: [SeasonResult] = []
+    var rewards: [(window: String, page: WinnerPage)] = []
     let results: [ResultLinks]
 
     private static let contestRowCount = 10
@@ -28,7 +28,8 @@ struct ContestPage: SimplePage {
             for season in [BoardSelector.currentSeason, BoardSelector.previousSeason] {
                 let board = BoardSelector(window: window.name, season: season)
                 do {
-                    rewards.append(try await context.winners(of: board, limit: Self.winnerCount))
+                    guard let page = try await context.winners(of: board, limit: Self.winnerCount) else { continue }
+                    rewards.append((window.name, page))
                 } catch ServiceError.refused(.unknownSeason) {}
             }
         }
@@ -75,25 +76,12 @@ struct ContestPage: SimplePage {
 
     func moment(_ time: Timestamp) -> String { "\(Words.date(time)) at \(Words.clock(time)) UTC" }
 
-    private func winners(_ result: SeasonResult) -> HTML? {
-        guard let season = result.season, let window = result.rewards.first?.window, !result.places.isEmpty else {
-            return nil
-        }
-        let hasCohorts = window == definition.cohortWindow
-        let cohortHeading: ColumnHeading? = hasCohorts ? .number("Cohort") : nil
-        let unclaimed = result.state == .settled ? "not yet" : result.state == .held ? "on hold" : ""
-        let rows: [HTML] = result.places.compactMap { place in
-            guard let award = place.award else { return nil }
-            let cohort: HTML? = hasCohorts ? "<td class=\"num\">\(place.cohort.map { String($0) } ?? "")</td>" : nil
-            return """
-                <tr><td class="place">\(award.rank)</td><th scope="row">\(link(to: text(of: place.user)))</th>\
-                <td class="reward">\(award.reward.name)</td>\(cohort)<td class="num extra soft">\(award.claimedAt.map(Words.shortDay) ?? unclaimed)</td></tr>
-                """
-        }
+    private func winners(in window: String, _ page: WinnerPage) -> HTML? {
+        guard let season = page.season, !page.winners.isEmpty else { return nil }
         let all = SeasonResultPage.address(boardPath, window: window, season: season)
         return """
-            <section><h2>\(result.state == .open ? "Rewards if \(season) ended now" : "Rewards for \(season)")</h2>
-            \(dataTable(rows, .place, "Player", "Reward", cohortHeading, .extraNumber("Claimed")))<p><a class="more" href="\(all)&show=winners">All winners of \(season)</a></p></section>
+            <section><h2>\(page.state == .running ? "Rewards if \(season) ended now" : "Rewards for \(season)")</h2>
+            \(table(of: page, definition))<p><a class="more" href="\(all)">All winners of \(season)</a></p></section>
             """
     }
 

@@ -168,12 +168,32 @@ struct DefinitionPage: DashboardPage {
     private func preview(_ draft: Draft, todo: [HTML]) -> HTML {
         let preview = DefinitionPreview(id: draft.id, definition: draft.definition, problems: draft.problems, now: now)
         let isValid = draft.problems.allSatisfy { $0.field == "id" || $0.field == Safeguards.field }
-        let warnings: [HTML] = isValid ? draft.definition.warnings().map { "<p class=\"error\">\($0.message)</p>" } : []
+        let sentences = isValid ? draft.definition.warnings().map(\.message) + consequences(of: draft.definition) : []
+        let warnings: [HTML] = sentences.map { "<p class=\"error\">\($0)</p>" }
         let items: [HTML] = todo.map { "<li><span>\($0)</span></li>" }
         return """
             <section class="beside" id="preview" aria-label="Preview" tabindex="0"\(form["edit"] == "preview" ? " autofocus" : "")>\
             \(warnings)\(preview.render())\(listSection("Before you save", items))</section>
             """
+    }
+
+    /// What saving does to the running seasons.
+    private func consequences(of new: LeaderboardDefinition) -> [String] {
+        guard exists else { return [] }
+        let (before, after) = (original.contest, new.contest)
+        var sentences: [String] = original.windows.map(\.name).compactMap { window in
+            let rewards = after.rewards.filter { $0.window == window }
+            let isChanged =
+                rewards != before.rewards.filter { $0.window == window }
+                || rewards.contains(where: \.isForStandings) && before.standings != after.standings
+                || rewards.contains { $0.clans != nil } && before.groups != after.groups
+            return isChanged ? "Saving changes who wins what in the running season of \(window)." : nil
+        }
+        if let runs = before.runs, runs.seed != after.runs?.seed || runs.window != after.runs?.window {
+            let seed = runs.seed == .season ? "changes the running season’s seed, and " : ""
+            sentences.append("Saving \(seed)revokes the tickets in play.")
+        }
+        return sentences
     }
 
     private var lockedFields: HTML {

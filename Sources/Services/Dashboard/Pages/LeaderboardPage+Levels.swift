@@ -27,7 +27,11 @@ extension LeaderboardPage {
                 return try await context.service.answer(LevelsQuestion(context.key, query)).value
             }
             records = try await list(Self.recordCount)
-            if definition.isOnLevels(board) || [.sum, .count].contains(definition.columns[0].operator) { return }
+            if definition.isOnLevels(board) || board.clanDimension != nil
+                || [.sum, .count].contains(definition.columns[0].operator)
+            {
+                return
+            }
             let found: [Level?] = try await page.entries.concurrentMap { entry in
                 let own = try await list(Self.searchedCountMax, of: entry.user)
                 return own.rows.first { own.ownEntry(of: $0)?.score == entry.score }?.level

@@ -25,12 +25,8 @@ struct LeaderboardPage: DashboardPage {
     static func load(_ context: RequestContext) async throws -> any View {
         let description = try await context.leaderboard()
         let definition = description.definition
-        let asked = context.board(of: definition).filtered(by: context.query)
-        let isChosen = ["window", "season", "dimension", "level"].contains(where: context.query.has)
-        guard
-            let summary = try await isChosen
-                ? context.summary(description, at: asked) : context.usualSummary(description)
-        else { throw AdminProblem.notFound }
+        let asked = try await context.ranking(of: description, in: context.board(of: definition))
+        guard let summary = try await context.summary(description, at: asked) else { throw AdminProblem.notFound }
         let board = summary.board
         var wanted: String?
         var request = PageRequest.from(
@@ -43,7 +39,8 @@ struct LeaderboardPage: DashboardPage {
         var found = try await context.page(of: description, board, request)
         var search = NameSearch()
         if found == nil, let typed = context.query.trimmed("user") {
-            search = await NameSearch(for: typed, on: description, board, in: context.service)
+            let players = board.clanDimension == nil ? board : board.selecting(.leaderboard)
+            search = await NameSearch(for: typed, on: description, players, in: context.service)
         }
         if let user = search.only?.user {
             wanted = text(of: user)
@@ -59,7 +56,7 @@ struct LeaderboardPage: DashboardPage {
         if let window = window(of: board, in: definition) {
             loaded.seasons = try await context.service.seasons(description.key, window: window.name).value
         }
-        if summary.page.total >= 20, !board.isStandings {
+        if summary.page.total >= 20, !board.isStandings, board.clanDimension == nil {
             loaded.distribution = try await context.service.distribution(
                 description.key, board, ReadOptions(), isFromOtherEnd: context.service.isShownReversed(description)
             ).value
@@ -69,7 +66,7 @@ struct LeaderboardPage: DashboardPage {
 
     func render() -> HTML {
         let definition = summary.definition
-        let place = board.query
+        let place = queryString(board.fields(in: definition))
         let ground: HTML? = summary.ground.map { "<div class=\"wide ground\" data-fresh=\"ground\">\($0)</div>" }
         return frame(
             thisBoardText, in: "Leaderboards", scripts: ["live.js"],
@@ -81,7 +78,7 @@ struct LeaderboardPage: DashboardPage {
             </header>
             <div class="wide page split">
               <section aria-labelledby="ranking"><h2 id="ranking" class="unseen">Ranking</h2>
-                \(levelForm(levels.picker, board, at: boardPath))\(seasonTabs())\(resultLink)
+                \(levelForm(levels.picker, board, at: boardPath))\(clanTabs)\(seasonTabs())\(resultLink)
                 \(isMissing ? missing(wanted ?? "") : nil)
                 \(ranking(page, of: wanted))
                 <form id="hide" method="post" action="\(boardPath)"><input type="hidden" name="do" value="hide"><input type="hidden" name="place" value="\(place)"></form>
@@ -89,7 +86,7 @@ struct LeaderboardPage: DashboardPage {
               </section>
               <div class="beside">
                 <section><h2>Find a player</h2>
-                  <form class="input joined" action="\(boardPath)"><label class="unseen" for="who">Name or ID</label>\(hiddenInputs(board.fields))
+                  <form class="input joined" action="\(boardPath)"><label class="unseen" for="who">Name or ID</label>\(hiddenInputs(board.fields(in: definition)))
                   <input id="who" name="user" value="\(wanted.map { displayName(of: $0) ?? $0 } ?? "")" placeholder="Name or ID" autocomplete="off"><button class="button">Find</button></form></section>
                 \(runsLink)\(records)\(dimensionFilter(definition, board, at: boardPath))\(marks())
                 <section><h2>Scoring</h2><p>\(definition.shownInSentences)</p>\(expiry(definition))\(missingSnapshots(summary.description))\(mayChange ? "<p><a href=\"\(boardPath)/rules\">Change the rules</a>, or preview the ranking with <a href=\"\(boardPath)/replay\">other rules</a></p>\(displayLink)" : nil)</section>
@@ -130,6 +127,7 @@ struct LeaderboardPage: DashboardPage {
 
     private var filterNote: HTML? {
         if board.isStandings { return "<strong>Overall standings.</strong> " }
+        if board.clanDimension != nil { return nil }
         let level = levels.picker.level
         return (level?.label ?? board.value).map {
             "Filtered by \(board.dimension ?? "") <strong><bdi>\($0)</bdi></strong>\(level?.isRetired == true ? ", which is retired" : ""). "
@@ -154,12 +152,14 @@ struct LeaderboardPage: DashboardPage {
             if season.isEmpty { return "No scores on <strong>\(thisBoard)</strong> yet." }
             return "No scores on <strong>\(thisBoard)</strong> this season."
         }
-        let name = link(to: text(of: leader.user))
+        let name = link(to: leader, in: summary)
         if isOver() { return "<strong>\(name)</strong> finished first on \(thisBoard) in \(season)." }
         if summary.lead == nil, summary.page.total > 1 {
             return "<strong>\(name)</strong> leads \(thisBoard) with the most levels played."
         }
-        guard let lead = summary.lead else { return "<strong>\(name)</strong> is the only player on \(thisBoard)." }
+        guard let lead = summary.lead else {
+            return "<strong>\(name)</strong> is the only \(summary.rowNoun) on \(thisBoard)."
+        }
         if summary.page.entries[1].rank == leader.rank || lead == "0" {
             return "<strong>\(name)</strong> is <strong>tied for the lead</strong> on \(thisBoard)."
         }
@@ -180,7 +180,7 @@ struct LeaderboardPage: DashboardPage {
             ? summary.spread.map { gap in
                 gap == "0" ? " The top \(count) are tied." : " The top \(count) are within \(gap) of each other."
             } : nil
-        return "<strong>\(Words.count(total, "player"))</strong> \(total == 1 ? "is" : "are") ranked.\(spread)"
+        return "<strong>\(Words.count(total, summary.rowNoun))</strong> \(total == 1 ? "is" : "are") ranked.\(spread)"
     }
 
     /// What the ground shows.
@@ -188,10 +188,13 @@ struct LeaderboardPage: DashboardPage {
         guard let spread = summary.spread, spread != "0" else { return nil }
         let format = ScoreFormat(summary.page.entries.map(\.score), of: summary.scoring)
         let rows = summary.page.entries.map {
-            [Words.ordinal($0.rank.number), playerLabel(text(of: $0.user)), format.text($0.score, column: 0)]
+            [
+                Words.ordinal($0.rank.number), $0.isClan ? text(of: $0.user) : playerLabel(text(of: $0.user)),
+                format.text($0.score, column: 0),
+            ]
         }
         return Charts.table(
-            of: "first-ten", caption: "Top \(rows.count)", columns: ["Place", "Player", "Score"], rows: rows,
+            of: "first-ten", caption: "Top \(rows.count)", columns: ["Place", rowHeading, "Score"], rows: rows,
             places: Charts.places(summary.scores))
     }
 
@@ -200,10 +203,26 @@ struct LeaderboardPage: DashboardPage {
     /// The query of another ranking, with this page's filter if it applies there.
     private func selection(window: String?, season: String? = nil) -> String {
         let other = BoardSelector(window: window, season: season)
-        if board.isStandings { return other.standings.query }
-        return
-            (summary.definition.dimensions(in: window).contains(board.dimension ?? "")
-            ? other.filtered(by: query) : other).query
+        let definition = summary.definition
+        let applies =
+            board.isStandings || board.clanDimension != nil
+            || definition.dimensions(in: window).contains(board.dimension ?? "")
+        return queryString((applies ? other.selecting(board.rewardScope) : other).fields(in: definition))
+    }
+
+    private var rowHeading: String { board.clanDimension == nil ? "Player" : "Clan" }
+
+    private var clanTabs: HTML? {
+        let definition = summary.definition
+        if definition.contest.groups.isEmpty { return nil }
+        let rules = definition.contest.groups
+        let choices = rules.map { (rules.count == 1 ? "Clans" : "By \($0.dimension)", board.clans(by: $0.dimension)) }
+        let tabs: [HTML] = (choices + [("Players", board.selecting(.leaderboard))]).map { words, ranking in
+            let mark: HTML = ranking == board ? " aria-current=\"page\"" : ""
+            return
+                "<li><a href=\"\(boardPath)?\(queryString(ranking.fields(in: definition)))\"\(mark)>\(words)</a></li>"
+        }
+        return "<nav class=\"seasons\" aria-label=\"Rankings\"><ul>\(tabs)</ul></nav>"
     }
 
     private static func window(of board: BoardSelector, in definition: LeaderboardDefinition) -> WindowDefinition? {
@@ -263,18 +282,19 @@ struct LeaderboardPage: DashboardPage {
             let gap = last.map { self.gap(from: $0, to: entry) }
             let rank = entry.rank.number
             let place: HTML = rank <= 3 ? "<span class=\"medal m\(rank)\">\(rank)</span>" : "\(Words.number(rank))"
-            let when = entry.updatedAt.map { Words.ago($0, now) } ?? ""
+            let when =
+                entry.isClan ? Words.number(Int(entry.memberCount)) : entry.updatedAt.map { Words.ago($0, now) } ?? ""
             return """
-                <tr class="\(name == wanted ? "own" : "")"><td class="place">\(place)</td><th scope="row">\(link(to: name))</th>\
+                <tr class="\((entry.isClan ? entry.isOwnClan : name == wanted) ? "own" : "")"><td class="place">\(place)</td><th scope="row">\(link(to: entry, in: summary))</th>\
                 <td class="num score">\(format.cell(entry.score, isTotal: board.isStandings))\(attachmentLink(entry))\(levelNote(entry))</td><td class="num extra soft gap">\(gap ?? (rank == 1 ? "leads" : ""))</td>\
                 \(board.isStandings ? nil : "<td class=\"num extra soft\">\(when)</td>" as HTML?)\
-                <td class="act">\(mayChange ? hiding(name) : nil)</td></tr>
+                <td class="act">\(mayChange && !entry.isClan ? hiding(name) : nil)</td></tr>
                 """
         }
         let places = "Places \(Words.number(page.offset + 1)) to \(Words.number(page.offset + rows.count))"
         return """
             <table class="ranking" data-fresh="ranking"><caption class="unseen">\(rows.isEmpty ? "No players" : "\(places) of \(Words.number(page.total))")</caption>
-            <thead><tr><th scope="col" class="place">Place</th><th scope="col">Player</th><th scope="col" class="num">\(scoreHeading)</th><th scope="col" class="num extra">Behind</th>\(board.isStandings ? nil : "<th scope=\"col\" class=\"num extra\">Last score</th>" as HTML?)<th scope="col" class="act"><span class="unseen">Action</span></th></tr></thead>
+            <thead><tr><th scope="col" class="place">Place</th><th scope="col">\(rowHeading)</th><th scope="col" class="num">\(scoreHeading)</th><th scope="col" class="num extra">Behind</th>\(board.isStandings ? nil : "<th scope=\"col\" class=\"num extra\">\(board.clanDimension == nil ? "Last score" : "Members")</th>" as HTML?)<th scope="col" class="act"><span class="unseen">Action</span></th></tr></thead>
             <tbody>\(rows)</tbody></table>
             """
     }
@@ -301,7 +321,7 @@ struct LeaderboardPage: DashboardPage {
         }
         let matches: [HTML] = search.entries.map { entry in
             let user = text(of: entry.user)
-            let address = "\(boardPath)?\(board.query)&user=\(Form.encoded(user))"
+            let address = "\(boardPath)?\(queryString(board.fields(in: summary.definition)))&user=\(Form.encoded(user))"
             return
                 "<li><a href=\"\(address)\"><bdi>\(playerLabel(user))</bdi></a> \(Words.ordinal(entry.rank.number))</li>"
         }
@@ -365,9 +385,10 @@ struct LeaderboardPage: DashboardPage {
         try await context.actions.setHidden(isHidden, user: name, on: context.id, by: context.principal)
         let place = Form(context.form["place"] ?? "")
         let board = BoardSelector(window: place["window"], season: place["season"]).filtered(by: place)
+        let scores = place["ranking"] == RankingName.scores.text ? "&ranking=scores" : ""
         return .redirect(
             to:
-                "\(context.boardPath)?\(board.query)&done=\(isHidden ? "hide" : "show")&who=\(Form.encoded(text))"
+                "\(context.boardPath)?\(board.query)\(scores)&done=\(isHidden ? "hide" : "show")&who=\(Form.encoded(text))"
         )
     }
 

@@ -31,6 +31,7 @@ struct PlayerPage: DashboardPage {
     let guests: [SourceGuest]
     let social: Social
     let runs: [PlayerRuns]
+    let prizes: [Prize]
 
     struct Standing: Sendable {
         var board: LeaderboardDescription
@@ -95,7 +96,7 @@ struct PlayerPage: DashboardPage {
             state: context.state, name: name, events: events, boards: boards, isPartial: isPartial,
             standings: standings, trackStandings: tracks, isBanned: isBanned, hiddenOn: hiddenOn,
             scoreList: scoreList, linkedIDs: linkedIDs, devices: devices, block: block, guests: guests, social: social,
-            runs: runs)
+            runs: runs, prizes: await prizes(context, of: bytes, among: standings))
     }
 
     func render() -> HTML {
@@ -127,7 +128,7 @@ struct PlayerPage: DashboardPage {
             <header class="field"><div class="wide"><p class="when"><a href="\(home)/players">Players</a> / <code>\(name)</code></p><h1 class="say">\(title)</h1>\(overview)\(also)\(anonymityNotice)\(blockNotice)\(links)</div></header>
             <div class="wide page split">
               <section aria-labelledby="places"><h2 id="places">Rankings</h2>\(rankings)\(partial)\(reviews)</section>
-              \(runSections)\(scoreList.map(section))\(devices.map(deviceSection))\(sourceSection)
+              \(prizeSection)\(runSections)\(scoreList.map(section))\(devices.map(deviceSection))\(sourceSection)
               <div class="beside">\(profileSection)\(mayChange ? actions(name, isBanned, hiddenOn) : nil)\(friendSections)\(activity)</div>
             </div>
             \(done(name))

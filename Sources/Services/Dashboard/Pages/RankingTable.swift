@@ -14,14 +14,15 @@ enum RankingTable: Resource {
     static func respond(_ context: RequestContext) async throws -> Response {
         let description = try await context.leaderboard()
         let definition = description.definition
-        let board = context.board(of: definition).filtered(by: context.query)
+        let board = try await context.ranking(of: description, in: context.board(of: definition))
         guard let first = try await context.page(of: description, board, .from(offset: 0, limit: rowsAtOnce)) else {
             throw AdminProblem.notFound
         }
         let project = description.key.project
         let hasNames = try await context.service.hasNames(in: project)
         let hasDisplay = !definition.scoring(of: first, in: board).notations.isEmpty
-        var headings: [String] = ["place", "player"] + first.columns.map(TableCell.text) + ["last score"]
+        var headings: [String] =
+            ["place", board.clanDimension ?? "player"] + first.columns.map(TableCell.text) + ["last score"]
         if hasNames { headings.append("name") }
         if hasDisplay { headings.append("display") }
         return .table(named: context.id, headings.joined(separator: ",")) { writer in

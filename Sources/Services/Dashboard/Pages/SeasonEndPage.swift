@@ -1,3 +1,4 @@
+import Events
 import Formats
 import HummingbirdCore
 import Leaderboards
@@ -11,50 +12,38 @@ struct SeasonEndPage: DashboardPage {
     let state: PageState
     let definition: LeaderboardDefinition
     let board: BoardSelector
-    /// The leaderboard's own ranking, which the event reports.
+    /// All players of the season.
     let page: Page
-    /// The chosen level or the standings, if there are any.
+    /// The main ranking, or the chosen one.
     let winners: BoardSummary
     let picker: LevelPicker
+    /// What `result.settled` would say. Nil without seasons.
+    let event: EventDocument?
 
     private static let winnerCount = 10
 
     static func load(_ context: RequestContext) async throws -> any View {
         let description = try await context.leaderboard()
-        let definition = description.definition
-        let board = definition.usualBoard
-        guard let page = try await context.page(of: description, board, .from(offset: 0, limit: winnerCount)) else {
-            throw AdminProblem.notFound
-        }
-        var winners = BoardSummary(description: description, page: page, board: board)
-        if let chosen = try await choice(of: description, context), definition.isOnLevels(chosen),
-            let summary = try await context.summary(description, at: chosen),
-            summary.page.total > 0 || context.query["level"] != nil
-        {
-            winners = summary
-        }
-        let picker = try await context.levelPicker(of: description, showing: winners.board)
-        return Self(
-            state: context.state, definition: definition, board: board, page: page, winners: winners, picker: picker)
-    }
-
-    /// By default the standings, or else the first level.
-    private static func choice(of description: LeaderboardDescription, _ context: RequestContext) async throws
-        -> BoardSelector?
-    {
         let board = description.definition.usualBoard
-        if let level = context.query["level"] { return board.choosing(level) }
-        if description.definition.contest.standings != nil { return board.standings }
-        guard let menu = try await context.service.levelMenu(of: description, including: board, prefix: nil).first,
-            let first = menu.rows.first(where: { !$0.level.isRetired })
-        else { return nil }
-        return board.choosing("\(menu.dimension):\(first.level.value)")
+        guard let page = try await context.page(of: description, board, .from(offset: 0, limit: winnerCount)),
+            let winners = try await context.summary(description, at: context.ranking(of: description, in: board))
+        else { throw AdminProblem.notFound }
+        let picker = try await context.levelPicker(of: description, showing: winners.board)
+        var event: EventDocument?
+        if page.nextReset != nil, context.service.clusterSupports(revision: 4) {
+            event = try await context.service.seasonEnd(
+                ofProject: context.key.project, context.id, at: context.now, asResult: true
+            ) { _, _ in true }
+        }
+        return Self(
+            state: context.state, definition: description.definition, board: board, page: page, winners: winners,
+            picker: picker, event: event)
     }
 
     func render() -> HTML {
         let scope: String = picker.level.map { " on \($0.label)" } ?? ""
         let title: HTML =
-            winners.leader.map { "<strong>\(link(to: text(of: $0.user)))</strong> would win \(thisBoard)\(scope)." }
+            winners.leader.map { "<strong>\(link(to: $0, in: winners))</strong> would win \(thisBoard)\(scope)." }
             ?? "Nobody would win <strong>\(thisBoard)</strong>\(scope) yet."
         let isOver = page.nextReset.map { definition.realTime(of: $0) <= now } ?? false
         let mayEnd = mayChange && page.nextReset != nil && !isOver && page.total > 0
@@ -68,31 +57,36 @@ struct SeasonEndPage: DashboardPage {
             let rank = entry.rank.number
             let place: HTML = rank <= 3 ? "<span class=\"medal m\(rank)\">\(rank)</span>" : "\(Words.number(rank))"
             return
-                "<tr><td class=\"place\">\(place)</td><th scope=\"row\">\(link(to: text(of: entry.user)))</th><td class=\"num score\">\(format.cell(entry.score, isTotal: winners.board.isStandings))</td></tr>"
+                "<tr><td class=\"place\">\(place)</td><th scope=\"row\">\(link(to: entry, in: winners))</th><td class=\"num score\">\(format.cell(entry.score, isTotal: winners.board.isStandings))</td></tr>"
         }
-        let first = page.entries.prefix(3).map { entry in
-            let user = JSONValue.string(text(of: entry.user)).description
-            return "{\"rank\":\(entry.rank.number),\"user\":\(user),\"score\":\(Words.plain(entry.score.value(0)))}"
-        }
-        let event = """
-            {"type":"season.closed",
-             "data":{"leaderboard":"\(id)","window":"\(board.window ?? "")",
-              "season":"\(page.season ?? "")","entries":\(page.total),
-              "first":[\(first.joined(separator: ",\n               "))\(page.total > 3 ? ", …" : "")]}}
-            """
-        let mixing = definition.runDimensions.isEmpty ? "" : ", mixing all levels"
-        let told: HTML? =
-            page.nextReset == nil
-            ? nil
-            : "<section><h2>Webhook payload</h2><div class=\"code\"><pre class=\"shown\" tabindex=\"0\"><code>\(event)</code></pre></div><p class=\"small\">Sent as an <a href=\"/docs/build/events\">event</a> with the top 100\(mixing). In the event, <code>entries</code> also counts hidden players.</p></section>"
+        let told: HTML? = event.map(payload(of:))
         let levels = picker.form(to: "\(boardPath)/end", keeping: [], prefix: query.trimmed("levels"))
         return frame(
             "Projected winners of \(thisBoardText)", in: "Leaderboards", trail: boardTrail, heading: title, remark: end,
             """
             <section aria-labelledby="winners"><h2 id="winners">If it ended now</h2>\(levels)
-              \(dataTable(rows, .place, "Player", .number("Score"), kind: "ranking"))</section>
+              \(dataTable(rows, .place, winners.board.clanDimension == nil ? "Player" : "Clan", .number("Score"), kind: "ranking"))</section>
               \(told)\(mayEnd ? "<section><h2>Or end it now</h2><p><a class=\"button danger\" href=\"#now\">End the season…</a></p></section>" : nil)
             """, overlays: "\(mayEnd ? ending(board.window ?? "", page.season ?? "") : nil)")
+    }
+
+    /// With the first three rows of each list, one in a line.
+    private func payload(of event: EventDocument) -> HTML {
+        var lines = ["\"leaderboard\":\(JSONValue.string(event.leaderboard))"]
+        if case .object(let members)? = event.parsedDetails {
+            lines += members.map { member in
+                guard case .array(let rows) = member.value, !rows.isEmpty else {
+                    return "\"\(member.name)\":\(member.value)"
+                }
+                let shown = rows.prefix(3).map(\.description) + (rows.count > 3 ? ["…"] : [])
+                return "\"\(member.name)\":[\n    \(shown.joined(separator: ",\n    "))]"
+            }
+        }
+        let text = "{\"type\":\"\(event.type.name)\",\"data\":{\n  \(lines.joined(separator: ",\n  "))}}"
+        return """
+            <section><h2>Webhook payload</h2><div class="code"><pre class="shown" tabindex="0"><code>\(text)</code></pre></div>\
+            <p class="small">Sent once when <a href="/docs/build/rewards">the result</a> has settled.</p></section>
+            """
     }
 
     private func ending(_ window: String, _ season: String) -> HTML {

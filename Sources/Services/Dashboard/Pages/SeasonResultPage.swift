@@ -1,3 +1,4 @@
+import Cryptography
 import Formats
 import HummingbirdCore
 import Leaderboards
@@ -13,7 +14,10 @@ struct SeasonResultPage: DashboardPage {
     let window: String
     let offset: Int
     let result: SeasonResult
-    let showsWinners: Bool
+    /// Those of all rankings.
+    let winners: WinnerPage?
+    /// The ranking whose places are shown.
+    let board: BoardSelector
     let groups: [GroupPage]
     let others: [ResultLinks]
     let erased: ErasedPlaces?
@@ -31,19 +35,20 @@ struct SeasonResultPage: DashboardPage {
         guard let window = context.query["window"] ?? context.form["window"] ?? definition.windows.first?.name else {
             throw AdminProblem.notFound
         }
-        let board = BoardSelector(window: window, season: context.query["season"] ?? context.form["season"]).filtered(
-            by: context.query)
+        let season = BoardSelector(window: window, season: context.query["season"] ?? context.form["season"])
+        var board = try await context.ranking(of: description, in: season)
+        // Clans have their own table.
+        if board.clanDimension != nil { board = season }
         let offset = context.query.integer("offset", in: ClientNumber.rowOffsets) ?? 0
         let isFiltered = board.value != nil && !definition.isOnLevels(board)
-        let showsWinners = !isFiltered && context.query["show"] == "winners"
         let result =
-            if showsWinners {
-                try await context.winners(of: board, offset: offset, limit: rowCount)
-            } else if isFiltered {
+            if isFiltered {
                 try await context.filteredResult(of: board, offset: offset, limit: rowCount)
             } else {
                 try await context.result(of: board, offset: offset, limit: rowCount)
             }
+        let start = context.query["winners"].flatMap(bytes(ofBase64URL:)).flatMap { try? WinnerPage.Place.decode($0) }
+        let winners = try await context.winners(of: season, from: start ?? .init(), limit: rowCount)
         let groups = try await board.dimension == nil && offset == 0 ? context.groups(of: definition, in: board) : []
         let others = try await ResultLinks.load(context, definition)
         let scope = (isFiltered ? BoardSelector(window: window) : board).inSeason(result.season)
@@ -55,7 +60,8 @@ struct SeasonResultPage: DashboardPage {
         let erased = try await context.service.answer(ErasedPlacesQuestion(erasedPage)).value
         return Self(
             state: context.state, definition: definition, window: window, offset: offset, result: result,
-            showsWinners: showsWinners, groups: groups, others: others, erased: erased, picker: picker, scope: scope,
+            winners: winners, board: board.inSeason(result.season), groups: groups, others: others, erased: erased,
+            picker: picker, scope: scope,
             scoring: totals?.scoring ?? definition)
     }
 
@@ -64,7 +70,8 @@ struct SeasonResultPage: DashboardPage {
             throw AdminProblem.notFound
         }
         let scope = BoardSelector(window: window, season: season).filtered(by: context.form)
-        let page = "\(context.boardPath)/result?\(scope.query)"
+        let page =
+            "\(context.boardPath)/result?\(scope.query)\(context.form["ranking"] == "scores" ? "&ranking=scores" : "")"
         if context.form["do"] == "upgrade-claim" {
             try await context.actions.upgradeClaim(
                 of: context.player(context.form, on: context.id).name,
@@ -87,7 +94,7 @@ struct SeasonResultPage: DashboardPage {
 
     private var season: String { result.season ?? window }
     private var whole: BoardSelector { BoardSelector(window: window, season: result.season) }
-    private var board: BoardSelector { whole.filtered(by: query) }
+    private var place: String { queryString(board.fields(in: definition)) }
     private var path: String { "\(boardPath)/result" }
 
     /// When the season closes, if it has ended but is still open.
@@ -107,10 +114,10 @@ struct SeasonResultPage: DashboardPage {
         return frame(
             "The result of \(thisBoardText)", in: "Leaderboards", trail: boardTrail,
             heading:
-                "The result of \(season) is <strong>\(closing == nil ? result.state.inWords : "pending")</strong>.",
+                "The result of \(season) is <strong>\(winners?.state == .held ? "on hold" : closing == nil ? result.state.inWords : "pending")</strong>.",
             remark: status, isSplit: true,
             """
-            \(groupTables)<section><h2>\(heading)</h2>\(action)\(levelForm(picker, board, at: path))\(otherRewards)\(tabs)\(table)\(remarks)</section>
+            \(winnerSection(action))\(groupTables)<section><h2>\(heading)</h2>\(hasWinners ? nil : action)\(levelForm(picker, board, at: path))\(table)\(remarks)</section>
               <div class="beside">\(dimensionFilter(definition, board, at: path))\(upgrades)\(hiddenClaims)\(erasedPlaces)\(rules)\(prizes)\(ResultLinks.section(others, boardPath: boardPath))</div>
             """,
             overlays:
@@ -124,27 +131,27 @@ struct SeasonResultPage: DashboardPage {
             board.isStandings
             ? " in the overall standings" as HTML
             : value.map { " \(board == scope ? "on" : "in") \(board.dimension ?? "") <bdi>\($0)</bdi>" }
-        return "\(showsWinners ? "Winners among " : "")\(Words.count(result.playerCount, "player"))\(filter)"
+        return "\(Words.count(result.playerCount, "player"))\(filter)"
     }
 
-    private var otherRewards: HTML? {
-        let others = definition.contest.rewards.filter { $0.window == window && $0.scope != .leaderboard }
-        guard scope == whole, !others.isEmpty else { return nil }
-        let names = others.map { $0.name + $0.scopeInWords }.joined(separator: ", ")
-        return "<p class=\"small\">Choose a ranking above to see who wins <bdi>\(names)</bdi>.</p>"
-    }
+    private var hasWinners: Bool { winners.map { !$0.winners.isEmpty || $0.next != nil } ?? false }
 
-    private var tabs: HTML? {
-        if result.rewards.isEmpty { return nil }
-        let current: HTML = " aria-current=\"page\""
+    private func winnerSection(_ action: HTML?) -> HTML? {
+        guard hasWinners, let winners else { return nil }
+        let first: HTML? = query.has("winners") ? "<a href=\"\(path)?\(place)\">First winners</a> " : nil
+        let next: HTML? = winners.next.map {
+            "<a href=\"\(path)?\(place)&winners=\(base64URL($0.encoded))\">More winners</a> "
+        }
         return """
-            <nav class="seasons" aria-label="Selection"><ul><li><a href="\(path)?\(scope.query)"\(showsWinners || board != scope ? nil : current)>All players</a></li>\
-            <li><a href="\(path)?\(scope.query)&show=winners"\(showsWinners ? current : nil)>Winners</a></li></ul>\
-            <p><a href="\(boardPath)/winners.csv?\(scope.query)">Download winners</a></p></nav>
+            <section><h2>\(winners.state == .running ? "Winners if it ended now" : "Winners")</h2>\(action)\(table(of: winners, definition))\
+            <p class="links">\(first)\(next)<a href="\(boardPath)/winners.csv?\(whole.query)">Download winners</a></p></section>
             """
     }
 
     private var status: HTML {
+        if winners?.state == .held, winners?.wait == .verdicts {
+            return "Claims are waiting for verdicts on <a href=\"\(runsPath(of: id))\">the winners’ runs</a>."
+        }
         switch result.state {
         case .open:
             guard let closing else { return "These standings are provisional." }
@@ -157,7 +164,7 @@ struct SeasonResultPage: DashboardPage {
                 ? "but late scores count until \(Words.date(closing)) at \(Words.clock(closing)) UTC"
                 : closure
             let next = result.hold == .confirmation ? " The result can then be confirmed here." : ""
-            return "The season has ended, \(wait).\(next) <a href=\"\(path)?\(board.query)\">Check again</a>"
+            return "The season has ended, \(wait).\(next) <a href=\"\(path)?\(place)\">Check again</a>"
         case .held where result.hold == nil:
             return "Claims are waiting for verdicts on <a href=\"\(runsPath(of: id))\">the winners’ runs</a>."
         case .held:
@@ -172,10 +179,7 @@ struct SeasonResultPage: DashboardPage {
     }
 
     private var table: HTML? {
-        if result.places.isEmpty {
-            return
-                "<p>\(result.next == nil ? "No players to show." : "There are no winners in this part of the ranking.")</p>"
-        }
+        if result.places.isEmpty { return "<p>No players to show.</p>" }
         let format = ScoreFormat(result.places.map(\.score), of: scoring)
         let rows: [HTML] = result.places.map { place in
             let cohort: HTML? = place.cohort.map { number in
@@ -198,10 +202,8 @@ struct SeasonResultPage: DashboardPage {
     }
 
     private var remarks: HTML {
-        let path = "\(path)?\(board.query)\(showsWinners ? "&show=winners" : "")"
-        // Pages of winners cover unequal parts of the ranking.
-        let back = showsWinners ? 0 : max(offset - Self.rowCount, 0)
-        let pages = [(showsWinners ? "First page" : "Previous", offset > 0 ? back : nil), ("Next", result.next)]
+        let path = "\(path)?\(place)"
+        let pages = [("Previous", offset > 0 ? max(offset - Self.rowCount, 0) : nil), ("Next", result.next)]
         let ranking: HTML? = (board == scope ? nil : board.value).map {
             "<p class=\"small\">Rewards are based on rank \(window == definition.cohortWindow ? "in the cohort" : "among all players"). See also <a href=\"\(boardPath)?\(board.query)\">the ranking of \(board.dimension ?? "") <bdi>\($0)</bdi></a>.</p>"
         }
@@ -214,7 +216,7 @@ struct SeasonResultPage: DashboardPage {
     private var upgrades: HTML? {
         let items: [HTML] = result.places.filter(\.isUpgradable).map { place in
             let (user, reward) = (text(of: place.user), place.reward?.name ?? "")
-            let fields = [("do", "upgrade-claim"), ("user", user)] + scope.fields
+            let fields = [("do", "upgrade-claim"), ("user", user)] + scope.fields(in: definition)
             let action: HTML =
                 mayChange ? button("Upgrade to \(reward)", to: boardPath, fields) : "<strong>\(reward)</strong>"
             return "<li>\(link(to: user)) \(action)</li>"
@@ -239,7 +241,7 @@ struct SeasonResultPage: DashboardPage {
         let format = ScoreFormat(erased.places.map(\.score), of: scoring)
         let items: [HTML] = erased.places.map { place in
             let (user, isKept) = (text(of: place.pseudonym), place.rank != nil)
-            let fields = [("do", isKept ? "free-place" : "keep-place"), ("user", user)] + scope.fields
+            let fields = [("do", isKept ? "free-place" : "keep-place"), ("user", user)] + scope.fields(in: definition)
             let label: HTML = "\(isKept ? "Free" : "Give back")<span class=\"unseen\"> the place of \(user)</span>"
             let action: HTML? = mayChange && (isKept || place.isHidden) ? button(label, to: boardPath, fields) : nil
             let rank: String = place.rank.map { "Place \($0)" } ?? "Freed"
@@ -248,7 +250,7 @@ struct SeasonResultPage: DashboardPage {
                 "<li><span>\(rank)\(cohort): \(format.cell(place.score, isTotal: scope.isStandings))<br><small>\(user)</small></span> \(action)</li>"
         }
         let more: HTML? = erased.next.map {
-            "<p class=\"links\"><a href=\"\(path)?\(scope.query)&erased=\(String($0))\">More erased players</a></p>"
+            "<p class=\"links\"><a href=\"\(path)?\(queryString(scope.fields(in: definition)))&erased=\(String($0))\">More erased players</a></p>"
         }
         return """
             <section><h2>Erased players</h2><ul class="marks">\(items)</ul>\(more)
@@ -285,23 +287,9 @@ struct SeasonResultPage: DashboardPage {
 
     private var prizes: HTML? {
         let items: [HTML] = result.rewards.compactMap { reward in
-            reward.prize.map { "<li>\(reward.name) <bdi>\(Self.words(ofPrize: $0))</bdi></li>" }
+            reward.prizeInWords.map { "<li>\(reward.name) <bdi>\($0)</bdi></li>" }
         }
         return listSection("Prizes", items)
-    }
-
-    /// "750 coins, skin: gold" for a flat object, and otherwise the JSON.
-    private static func words(ofPrize json: [UInt8]) -> String {
-        let raw = String(decoding: json, as: UTF8.self)
-        guard case .object(let members)? = json.withUnsafeBytes({ try? JSONValue($0) }) else { return raw }
-        let parts: [String] = members.compactMap { member in
-            switch member.value {
-            case .integer(let count): "\(Words.number(Int(count))) \(member.name)"
-            case .string(let text): "\(member.name): \(text)"
-            default: nil
-            }
-        }
-        return parts.isEmpty || parts.count < members.count ? raw : parts.joined(separator: ", ")
     }
 
     private var confirmation: HTML {
@@ -312,7 +300,7 @@ struct SeasonResultPage: DashboardPage {
         return dialog(
             id: "confirm", [("do", "confirm-result"), ("window", window), ("season", season)], to: boardPath,
             "Confirm the result of \(season)?",
-            "<p>Winners can then claim, and your webhooks get <code>season.settled</code>. This can’t be undone.</p>\(warning)",
+            "<p>Winners can then claim, and your webhooks get <code>result.settled</code>. This can’t be undone.</p>\(warning)",
             "Confirm", kind: "first", cancel: "Cancel")
     }
 }

@@ -25,6 +25,7 @@ struct TodayPage: DashboardPage {
     let history: HistoryPage
     let isUnprotected: Bool
     let runs: RunNotices
+    let heldResults: [HeldResults]
 
     fileprivate static let todayBoardCountMax = 100
 
@@ -52,11 +53,12 @@ struct TodayPage: DashboardPage {
             state: context.state, boards: boards, isPartial: isPartial, counts: counts, news: news,
             endpoints: endpoints, account: account, subscription: subscription, grace: context.admin.hooks.grace,
             checksScores: checksScores,
-            history: history, isUnprotected: context.admin.isUnprotected(context.project), runs: runs)
+            history: history, isUnprotected: context.admin.isUnprotected(context.project), runs: runs,
+            heldResults: try await context.service.heldResults(of: context.project.id.text, limit: 20))
     }
 
     func render() -> HTML {
-        let played = boards.sorted { $0.page.total > $1.page.total }.prefix(5)
+        let played = boards.sorted { $0.playerCount > $1.playerCount }.prefix(5)
         let more: HTML? =
             boards.count > played.count
             ? " <a class=\"more\" href=\"\(home)/leaderboards\">All\(isPartial ? "" : " \(boards.count)")</a>" : nil
@@ -94,7 +96,9 @@ struct TodayPage: DashboardPage {
     /// Who took the lead last, and which season ends next.
     private func leadAndEnd(_ news: [EventDocument], _ boards: [BoardSummary]) -> HTML {
         var sentences: [HTML] = []
-        let leaders = boards.map { board in (board.id, board.leader.map { text(of: $0.user) }) }
+        let leaders = boards.filter { $0.board.dimension == nil }.map { board in
+            (board.id, board.leader.map { text(of: $0.user) })
+        }
         let lead = news.first { event in
             // Who has lost it since is no news, and the events may be a moment behind.
             event.type == .leaderChanged && leaders.contains { $0 == event.leaderboard && $1 == event.user }
@@ -104,7 +108,7 @@ struct TodayPage: DashboardPage {
                 "<strong>\(link(to: user))</strong> took the lead on \(link(toBoard: lead.leaderboard)) \(Words.whenPast(lead.at, now)). "
             )
         } else if let first = boards.first, let leader = first.leader {
-            sentences.append("<strong>\(link(to: text(of: leader.user)))</strong> leads \(link(toBoard: first.id)). ")
+            sentences.append("<strong>\(link(to: leader, in: first))</strong> leads \(link(toBoard: first.id)). ")
         }
         if let next = nextEnd(among: boards) { sentences.append("\(next.board) ends in \(next.countdown).") }
         return "\(sentences)"
@@ -152,7 +156,7 @@ struct TodayPage: DashboardPage {
                     "\(title) suspicious", "\(state.hasMoreReviews ? "The latest are on" : "On") \(boards).",
                     openReviews.count == 1 ? "Review it" : "Review them", to: "\(home)/review", kind: "button first"))
         }
-        items += todos(for: runs)
+        items += heldResults.map(todo) + todos(for: runs)
         items += history.warnings + subscription.warnings(home: home) + planWarnings()
         guard !items.isEmpty else {
             return
@@ -160,6 +164,19 @@ struct TodayPage: DashboardPage {
         }
         let title = items.count == 1 ? "One item needs" : "\(Words.first(items.count)) items need"
         return "<h2 id=\"waiting\">\(title) your attention</h2><ul class=\"todos\">\(items)</ul>"
+    }
+
+    private func todo(_ held: HeldResults) -> HTML {
+        let (id, oldest) = (held.leaderboard.id, held.seasons[0])
+        let others =
+            held.seasons.count > 1
+            ? " \(Words.count(held.seasons.count - 1, "later result is", "later results are")) on hold too." : ""
+        let path = "\(home)/leaderboards/\(Form.encoded(id))"
+        return todoItem(
+            "The result of \(oldest.id) is on hold",
+            "Winners on \(boardLabel(id)) can’t claim their prizes. It is waiting for \(oldest.wait.words).\(others)",
+            "View result", to: SeasonResultPage.address(path, window: oldest.window, season: oldest.id),
+            kind: "button first")
     }
 
     private var suggestion: HTML {
@@ -171,6 +188,13 @@ struct TodayPage: DashboardPage {
         // Of those who took a lead one after another, the last one is news.
         var led: Set<String> = []
         var told = news.filter { !$0.type.isLead || led.insert("\($0.type) \($0.leaderboard)").inserted }
+        // `result.settled` speaks for all rankings, and only the main one has a leader worth naming.
+        let others = Set(
+            boards.filter { ![.scores, .cohort].contains($0.definition.mainRanking(in: $0.board.window)) }.map(\.id))
+        told.removeAll {
+            [.seasonSettled, .levelSettled, .standingsSettled].contains($0.type)
+                || $0.type == .leaderChanged && others.contains($0.leaderboard)
+        }
         // A clear or an undo has two events.
         for clear in news where clear.type == .leaderboardDeleted && Details(clear).text("cause") != nil {
             let (id, time) = (clear.leaderboard, clear.at)
@@ -188,12 +212,11 @@ struct TodayPage: DashboardPage {
         let details = Details(event)
         switch event.type {
         case .leaderChanged: return "\(user) took the lead on \(board)."
-        case .seasonClosed:
-            guard let winner = details.winner else { return "\(board)\(details.of("season")) has ended." }
-            return "\(board)\(details.of("season")) has ended. \(link(to: winner)) led at the close."
-        case .seasonSettled: return "The result of \(board)\(details.of("season")) is settled."
-        case .levelSettled: return "The result of a level of \(board)\(details.of("season")) is settled."
-        case .standingsSettled: return "The overall standings of \(board)\(details.of("season")) are settled."
+        case .seasonClosed: return "\(board)\(details.of("season")) has ended."
+        case .resultSettled, .seasonSettled, .levelSettled, .standingsSettled:
+            let winner: HTML? = details.winner.map { link(to: $0) } ?? details.winningClan.map { "<bdi>\($0)</bdi>" }
+            return
+                "The result of \(board)\(details.of("season")) is settled.\(winner.map { " \($0) came first." as HTML })"
         case .rewardUpgraded, .levelRewardUpgraded, .standingsRewardUpgraded:
             return "\(user) had their reward upgraded on \(board)."
         case .seasonOpened: return "A new \(details.text("window") ?? "") season of \(board) has started."

@@ -11,29 +11,29 @@ enum WinnersTable: Resource {
     private static let rowsAtOnce = 500
 
     static func respond(_ context: RequestContext) async throws -> Response {
-        let definition = try await context.leaderboard().definition
-        let whole = context.board(of: definition)
-        let chosen = whole.filtered(by: context.query)
-        let board = definition.isOnLevels(chosen) ? chosen : whole
-        let first = try await context.winners(of: board, limit: rowsAtOnce)
+        let board = context.board(of: try await context.leaderboard().definition)
+        let first = try await context.service.winners(of: context.key, board, limit: rowsAtOnce).value
         let season = board.inSeason(first.season)
-        return .table(named: "\(context.id)-winners", "league,cohort,place,player,name,reward,prize,claimed") {
-            writer in
+        let headings = "league,cohort,place,player,name,reward,prize,claimed,season,ranking,clan"
+        return .table(named: "\(context.id)-winners", headings) { writer in
             var part = first
             while true {
-                let names = try await context.service.currentNames(of: part.places.map(\.user), in: context.key.project)
-                try await writer.write(ByteBuffer(string: part.places.map { row($0, names[$0.user]) }.joined()))
+                let names = try await context.service.currentNames(
+                    of: part.winners.map(\.user), in: context.key.project)
+                let rows = part.winners.map { row($0, names[$0.user], season: first.season) }
+                try await writer.write(ByteBuffer(string: rows.joined()))
                 guard let next = part.next else { return }
-                part = try await context.winners(of: season, offset: next, limit: rowsAtOnce)
+                part = try await context.service.winners(of: context.key, season, from: next, limit: rowsAtOnce).value
             }
         }
     }
 
-    private static func row(_ place: SeasonResult.Place, _ name: String?) -> String {
-        let reward = place.award?.reward
+    private static func row(_ winner: WinnerPage.Winner, _ name: String?, season: String?) -> String {
+        let claim = winner.claim
         let cells: [String?] = [
-            place.league, place.cohort.map { String($0) }, String(place.rank), text(of: place.user), name, reward?.name,
-            reward?.prize.map { String(decoding: $0, as: UTF8.self) }, place.claim?.claimedAt?.description,
+            winner.league, winner.cohort.map { String($0) }, String(claim.rank), text(of: winner.user), name,
+            claim.reward.name, claim.reward.prize.map { String(decoding: $0, as: UTF8.self) },
+            claim.claimedAt?.description, season, winner.ranking.text, winner.clan.map(text(of:)),
         ]
         return cells.map { TableCell.text($0 ?? "") }.joined(separator: ",") + "\r\n"
     }

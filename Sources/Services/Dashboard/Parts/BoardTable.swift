@@ -14,7 +14,7 @@ extension View {
             let strip: HTML? = spread.map { Charts.finish(board.scores, $0) }
             let leader: HTML? = board.leader.map { leader in
                 let lead: HTML? = board.lead.map { $0 == "0" ? ", tied with the runner-up" : " by \($0)" }
-                return "<small>\(link(to: text(of: leader.user))) leads\(lead)</small>"
+                return "<small>\(link(to: leader, in: board)) leads\(lead)</small>"
             }
             let isOver = board.isOver(at: now)
             let end: Int? = isOver ? nil : board.end.map { Words.seconds(from: now, to: $0) }
@@ -27,7 +27,7 @@ extension View {
                 <tr>
                   <th scope="row"><a href="\(home)/leaderboards/\(Form.encoded(board.id))">\(boardLabel(board.id))</a> <small>\(board.shownInShort)</small></th>
                   <td class="extra strip">\(strip)\(leader)</td>
-                  <td class="num">\(Words.number(board.page.total))</td>
+                  <td class="num">\(Words.number(board.playerCount))</td>
                   <td class="num">\(rest)</td>
                 </tr>
                 """

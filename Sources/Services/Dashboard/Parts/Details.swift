@@ -60,4 +60,9 @@ struct Details {
         }
         return name
     }
+
+    var winningClan: String? {
+        guard case .array(let first)? = json?["first"] else { return nil }
+        return first.first?.string(at: "group")
+    }
 }

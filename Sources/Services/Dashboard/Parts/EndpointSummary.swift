@@ -57,7 +57,8 @@ struct EndpointSummary {
     var gets: String {
         if endpoint.types.isEmpty { return "everything" }
         let names = [
-            "season.closed": "ended seasons", "leader.changed": "new leaders", "top.entered": "new top entries",
+            "result.settled": "results of seasons", "season.closed": "ended seasons",
+            "leader.changed": "new leaders", "top.entered": "new top entries",
             "review.opened": "new reviews", "level.leader_changed": "new leaders of levels",
             WebhookEndpoint.runType: "runs to verify",
         ]

@@ -15,7 +15,9 @@ extension BoardSelector {
 
     var fields: [(String, String)] {
         let filter: [(String, String?)] =
-            isStandings ? [("level", levelChoice)] : [("dimension", dimension), ("value", value)]
+            isStandings
+            ? [("level", levelChoice)]
+            : clanDimension != nil ? [("ranking", rankingName.text)] : [("dimension", dimension), ("value", value)]
         return ([("window", window ?? "all"), ("season", season)] + filter).compactMap { name, text in
             text.map { (name, $0) }
         }
@@ -26,11 +28,19 @@ extension BoardSelector {
         Self(window: window, season: season, dimension: dimension, value: value)
     }
 
-    /// Narrows it to the `level` of a query, or to its `dimension` and `value` if it has both.
-    func filtered(by query: Form) -> Self {
-        if let level = query["level"] { return choosing(level) }
-        guard let dimension = query["dimension"], let value = query["value"] else { return self }
+    /// The ranking of the same season that a query names. Nil if it means the main one.
+    func chosen(by query: Form) -> Self? {
+        if let choice = query["ranking"] ?? query["level"] { return choosing(choice) }
+        guard let dimension = query["dimension"], let value = query["value"] else { return nil }
         return Self(window: window, season: season, dimension: dimension, value: value)
+    }
+
+    func filtered(by query: Form) -> Self { chosen(by: query) ?? self }
+
+    /// Like `fields`, for a page that shows the main ranking unless it is told otherwise.
+    func fields(in definition: LeaderboardDefinition) -> [(String, String)] {
+        let isImplied = dimension != nil || [.scores, .cohort].contains(definition.mainRanking(in: window))
+        return isImplied ? fields : fields + [("ranking", RankingName.scores.text)]
     }
 }
 
@@ -45,28 +55,56 @@ extension RequestContext {
         return LevelPicker(menu, of: leaderboard.definition, showing: board)
     }
 
-    /// The ranking to show first: the overall standings, unless they lack the players.
-    func usualSummary(_ leaderboard: LeaderboardDescription) async throws -> BoardSummary? {
-        let board = leaderboard.definition.usualBoard
-        if leaderboard.definition.contest.standings != nil,
-            let overall = try await summary(leaderboard, at: board.standings),
-            overall.page.total > 0 || leaderboard.entryCount == 0
-        {
-            return overall
+    /// The ranking that the request names, or else the main one.
+    func ranking(of leaderboard: LeaderboardDescription, in season: BoardSelector) async throws -> BoardSelector {
+        if query["ranking"] == RankingName.clans(by: nil).text {
+            return season.selecting(named: leaderboard.definition.naming(.clans(by: nil))) ?? season
         }
-        return try await summary(leaderboard, at: board)
+        if let chosen = season.chosen(by: query) { return chosen }
+        let main = try await service.shownBoard(of: leaderboard, in: season)
+        // Scores without a level or a clan are in no other ranking.
+        guard main.dimension != nil, try await page(of: leaderboard, main, .from(offset: 0, limit: 0))?.total ?? 0 == 0,
+            try await page(of: leaderboard, season, .from(offset: 0, limit: 0))?.total ?? 0 > 0,
+            !leaderboard.definition.runDimensions.contains(main.dimension ?? "")
+        else { return main }
+        return season
+    }
+
+    /// The main ranking of the running season, for lists. Without one, it has only the number of players.
+    func usualSummary(_ leaderboard: LeaderboardDescription) async throws -> BoardSummary? {
+        let season = leaderboard.definition.usualBoard
+        guard let scores = try await summary(leaderboard, at: season) else { return nil }
+        guard let main = try await service.mainBoard(of: leaderboard, in: season) else {
+            var page = scores.page
+            page.entries = []
+            return BoardSummary(description: leaderboard, page: page, board: season)
+        }
+        guard main != season, var summary = try await summary(leaderboard, at: main), summary.page.total > 0 else {
+            return scores
+        }
+        summary.playerCount = scores.page.total
+        return summary
     }
 }
 
 extension Reward {
     /// Such as " on each track". Empty for an ordinary reward.
     var scopeInWords: String {
+        if let clans { return " by \(clans), for each member" }
         guard let dimension else { return isForStandings ? " overall" : "" }
         return value.map { " on \(dimension) \($0)" } ?? " on each \(dimension)"
     }
 }
 
 extension View {
+    /// A row's player, or its clan's members.
+    func link(to entry: Entry, in summary: BoardSummary) -> HTML {
+        guard let dimension = summary.board.clanDimension else { return link(to: text(of: entry.user)) }
+        let members = summary.board.selecting(.level(dimension: dimension, value: text(of: entry.user)))
+        let address = "\(home)/leaderboards/\(Form.encoded(summary.id))?\(members.query)"
+        return "<a href=\"\(address)\"><bdi>\(text(of: entry.user))</bdi></a>"
+    }
+
     func levelForm(_ picker: LevelPicker, _ board: BoardSelector, at path: String) -> HTML? {
         let season = BoardSelector(window: board.window, season: board.season)
         return picker.form(to: path, keeping: hiddenInputs(season.fields), prefix: query.trimmed("levels"))
@@ -77,8 +115,9 @@ extension View {
         let names = definition.dimensions(in: board.window).filter { !definition.runDimensions.contains($0) }
         if names.isEmpty { return nil }
         let whole = BoardSelector(window: board.window, season: board.season)
-        let board = definition.isOnLevels(board) ? whole : board
-        let reset: HTML? = board == whole ? nil : " <a href=\"\(path)?\(whole.query)\">Clear filter</a>"
+        let board = definition.isOnLevels(board) || board.clanDimension != nil ? whole : board
+        let reset: HTML? =
+            board == whole ? nil : " <a href=\"\(path)?\(queryString(whole.fields(in: definition)))\">Clear filter</a>"
         return """
             <section><h2>Filter</h2><form class="stack" action="\(path)">\
             <input type="hidden" name="window" value="\(board.window ?? "all")"><input type="hidden" name="season" value="\(board.season ?? "")">

@@ -1,35 +1,26 @@
 import AsyncIO
+import Formats
 import Leaderboards
 import NodeCalls
+import PageParts
 import ShardModel
 
 /// Selections from a season's result.
 extension RequestContext {
-    private static let placesAtOnce = 250
-    private static let scannedCountMax = 10_000
-
     func result(of board: BoardSelector, user: [UInt8]? = nil, offset: Int = 0, limit: Int) async throws -> SeasonResult
     {
         try await service.answer(ResultQuestion(key, board, user: user, offset: offset, limit: limit)).value
     }
 
-    /// The places with a reward. A cohort's winner can be anywhere in the ranking, so a page may be short and have a `next`.
-    func winners(of board: BoardSelector, offset: Int = 0, limit: Int) async throws -> SeasonResult {
-        var part = try await result(of: board, offset: offset, limit: Self.placesAtOnce)
-        let season = board.inSeason(part.season)
-        var (found, start) = (part, offset)
-        found.places = []
-        while true {
-            for (index, place) in part.places.enumerated() where place.award != nil {
-                found.next = start + index
-                if found.places.count == limit { return found }
-                found.places.append(place)
-            }
-            let mayGoOn = !part.rewards.isEmpty && part.places.contains { $0.cohort != nil || $0.award != nil }
-            found.next = mayGoOn ? part.next : nil
-            guard let next = found.next, next < offset + Self.scannedCountMax else { return found }
-            start = next
-            part = try await result(of: season, offset: start, limit: Self.placesAtOnce)
+    /// The winners of all rankings of a season. Nil while a node of 0.3.0 has the leaderboard.
+    func winners(of season: BoardSelector, from start: WinnerPage.Place = .init(), limit: Int) async throws
+        -> WinnerPage?
+    {
+        do throws(ServiceError) {
+            return try await service.winners(of: key, season, from: start, limit: limit).value
+        } catch {
+            guard error == .unknownOperation else { throw error }
+            return nil
         }
     }
 
@@ -51,7 +42,47 @@ extension RequestContext {
     }
 }
 
-extension SeasonResult.Place {
-    /// What the player has claimed, or else can claim.
-    var award: Claim? { claim ?? reward.map { Claim(reward: $0, rank: rank) } }
+extension View {
+    /// One row for each prize.
+    func table(of page: WinnerPage, _ definition: LeaderboardDefinition) -> HTML {
+        let unclaimed = page.state == .settled ? "not yet" : page.state == .held ? "on hold" : ""
+        let rows: [HTML] = page.winners.map { winner in
+            let prize: HTML? = winner.claim.reward.prizeInWords.map { "<small><bdi>\($0)</bdi></small>" }
+            return """
+                <tr><td class="place">\(winner.claim.rank)</td><th scope="row">\(link(to: text(of: winner.user)))</th>\
+                <td><bdi>\(winner.rankingInWords(definition))</bdi></td><td class="reward">\(winner.claim.reward.name)\(prize)</td>\
+                <td class="num extra soft">\(winner.claim.claimedAt.map(Words.shortDay) ?? unclaimed)</td></tr>
+                """
+        }
+        return dataTable(rows, .place, "Player", "Ranking", "Reward", .extraNumber("Claimed"), kind: "list winners")
+    }
+}
+
+extension WinnerPage.Winner {
+    func rankingInWords(_ definition: LeaderboardDefinition) -> String {
+        if let cohort { return "cohort \(cohort)" + (league.map { ", \($0)" } ?? "") }
+        switch claim.reward.scope {
+        case .leaderboard: return definition.runDimensions.isEmpty ? "all players" : "mixed levels"
+        case .level(let dimension, let value): return "\(dimension) \(value)"
+        case .standings: return "overall standings"
+        case .clans(let dimension): return "\(dimension) \(clan.map(text(of:)) ?? "")"
+        }
+    }
+}
+
+extension Reward {
+    /// "750 coins, skin: gold" for a flat object, and otherwise the JSON.
+    var prizeInWords: String? {
+        guard let prize else { return nil }
+        let raw = String(decoding: prize, as: UTF8.self)
+        guard case .object(let members)? = prize.withUnsafeBytes({ try? JSONValue($0) }) else { return raw }
+        let parts: [String] = members.compactMap { member in
+            switch member.value {
+            case .integer(let count): "\(Words.number(Int(count))) \(member.name)"
+            case .string(let text): "\(member.name): \(text)"
+            default: nil
+            }
+        }
+        return parts.isEmpty || parts.count < members.count ? raw : parts.joined(separator: ", ")
+    }
 }

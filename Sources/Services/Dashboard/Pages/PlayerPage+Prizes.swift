@@ -1,0 +1,67 @@
+import AsyncIO
+import Leaderboards
+import NodeCalls
+import PageParts
+import ShardModel
+
+/// Shows what a player has won.
+extension PlayerPage {
+    struct Prize: Sendable {
+        let board: LeaderboardDescription
+        let season: String
+        let isSettled: Bool
+        let won: WinnerPage.Winner
+    }
+
+    /// Each season may have to be read from disk.
+    private static let prizeBoardCountMax = 10
+    private static let prizeSeasonCountMax = 4
+
+    /// Those of the latest closed seasons, on the first leaderboards with rewards. What is unavailable is left out.
+    static func prizes(_ context: RequestContext, of user: [UInt8], among standings: [Standing]) async -> [Prize] {
+        var seen: Set<LeaderboardKey> = []
+        let boards = standings.map(\.board).filter {
+            !$0.definition.contest.rewards.isEmpty && seen.insert($0.key).inserted
+        }
+        let found: [[Prize]] = await Array(boards.prefix(prizeBoardCountMax)).concurrentMap { board in
+            (try? await prizes(of: user, on: board, context)) ?? []
+        }
+        return Array(found.joined())
+    }
+
+    private static func prizes(of user: [UInt8], on board: LeaderboardDescription, _ context: RequestContext)
+        async throws
+        -> [Prize]
+    {
+        var prizes: [Prize] = []
+        for window in Set(board.definition.contest.rewards.map(\.window)).sorted() {
+            let seasons = try await context.service.seasons(board.key, window: window).value.filter(\.isClosed)
+            for id in seasons.prefix(prizeSeasonCountMax).map(\.season.id) {
+                let season = BoardSelector(window: window, season: id)
+                let page = try await context.service.winners(of: board.key, season, user: user, limit: 50).value
+                prizes += page.winners.map {
+                    Prize(board: board, season: id, isSettled: page.state == .settled, won: $0)
+                }
+            }
+        }
+        return prizes
+    }
+
+    var prizeSection: HTML? {
+        if prizes.isEmpty { return nil }
+        let rows: [HTML] = prizes.map { prize in
+            let (id, claim) = (prize.board.key.id, prize.won.claim)
+            let path = "\(home)/leaderboards/\(Form.encoded(id))"
+            let address = SeasonResultPage.address(path, window: claim.reward.window, season: prize.season)
+            let words: HTML? = claim.reward.prizeInWords.map { "<small><bdi>\($0)</bdi></small>" }
+            return """
+                <tr><th scope="row"><a href="\(address)">\(boardLabel(id)), \(prize.season)</a> \
+                <small><bdi>\(prize.won.rankingInWords(prize.board.definition))</bdi></small></th>\
+                <td class="num">\(claim.rank)</td><td class="reward">\(claim.reward.name)\(words)</td>\
+                <td class="num extra soft">\(claim.claimedAt.map(Words.shortDay) ?? (prize.isSettled ? "not yet" : "on hold"))</td></tr>
+                """
+        }
+        let table = dataTable(rows, "Season", .number("Rank"), "Reward", .extraNumber("Claimed"))
+        return "<section aria-labelledby=\"prizes\"><h2 id=\"prizes\">Recent prizes</h2>\(table)</section>"
+    }
+}

@@ -42,10 +42,9 @@ struct BoardDifference {
     private mutating func notePrizes(_ old: JSONValue, _ new: JSONValue) {
         for window in old[list: "windows"].map(\.[field: "name"]) {
             let rewards = [old, new].map { $0[list: "rewards"].filter { $0["window"] == window } }
-            let dependsOnStandings = rewards[1].contains { $0[flag: "standings"] }
-            guard rewards[0] != rewards[1] || dependsOnStandings && old["standings"] != new["standings"] else {
-                continue
-            }
+            let movesStandings = rewards[1].contains { $0[flag: "standings"] } && old["standings"] != new["standings"]
+            let movesClans = rewards[1].contains { $0["ranking"] != nil } && old["groups"] != new["groups"]
+            guard rewards[0] != rewards[1] || movesStandings || movesClans else { continue }
             consequences.append("This changes who wins what in the running season of \(window.cell).")
         }
     }

@@ -10,7 +10,7 @@ struct Results: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Show a season's state, and its top places with their rewards and promotions.")
         @OptionGroup var board: BoardOptions
-        @OptionGroup var ranking: RewardedRanking
+        @OptionGroup var ranking: RankingOptions
         @Option(help: "The window's name.") var window: String
         @Option(help: "Such as 2026-W47, or current.") var season = "previous"
         @Option(help: "Only this user.") var user: String?
@@ -46,7 +46,7 @@ struct Results: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "List the places of erased players, with their pseudonyms.")
         @OptionGroup var board: BoardOptions
-        @OptionGroup var ranking: RewardedRanking
+        @OptionGroup var ranking: RankingOptions
         @Option(help: "The window's name.") var window: String
         @Option(help: "Such as 2026-W47.") var season = "previous"
 

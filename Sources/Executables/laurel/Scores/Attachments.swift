@@ -50,11 +50,14 @@ struct Attachments: AsyncParsableCommand {
         @Argument(help: "The player's id.") var user: String
         @Option(help: "A window, instead of the all-time ranking.") var window: String?
         @Option(help: "A season of the window, instead of the current one.") var season: String?
-        @Option(help: "The ranking of one value, such as car:blue.") var dimension: String?
+        @Option(help: "A level or other value, such as car:blue.") var ranking: String?
+        @Option(help: .hidden) var dimension: String?
         @OptionGroup var project: ProjectOptions
 
         func run() async throws {
-            let query = AdminClient.text(of: [("window", window), ("season", season), ("dimension", dimension)])
+            let query = AdminClient.text(of: [
+                ("window", window), ("season", season), ("ranking", ranking), ("dimension", dimension),
+            ])
             let path = "leaderboards/\(escaped(id))/entries/\(escaped(user))/attachment" + query
             try await project.writeAttachment(at: path)
         }

@@ -12,8 +12,7 @@ struct Export: AsyncParsableCommand {
     @Argument(help: "The leaderboard's id.") var leaderboard: String
     @Option(help: "Default: the all-time ranking.") var window: String?
     @Option(help: "Of the window, such as 2026-W47 or previous. Default: the current one.") var season: String?
-    @Option(help: "Only entries with this value, such as country:NO.") var dimension: String?
-    @Flag(help: "The overall standings across levels.") var standings = false
+    @OptionGroup var ranking: RankingOptions
     @Option(help: "Of a plain sorted set: desc begins with the highest score. Default: asc.") var order: Order?
     @Option(help: "How to write it.") var format = RankingExport.Format.csv
     @Flag(help: "Add the column name even if none of the first 1,000 players has one.") var names = false
@@ -25,19 +24,26 @@ struct Export: AsyncParsableCommand {
         if board.isPlainSet, order == nil {
             Output.complain("This sorted set is ranked from its least score. --order desc begins with the highest.")
         }
-        if dimension == nil, !standings, let name = board.runDimensions.first {
+        if !ranking.isChosen, let name = board.runDimensions.first {
             Output.complain(
-                "Each value of \(name) has its own entries. Export them with --dimension \(name):VALUE.")
+                "Each value of \(name) has its own entries. Export them with --ranking \(name):VALUE.")
         }
         let headers = [("Laurel-Names", "required"), ("Laurel-Export", UUID().uuidString)]
-        var export = RankingExport(format, columnCount: standings ? 2 : board.columns.count, withNames: names)
+        var ranking = ranking
+        if ranking.ranking == "main" {
+            let query = [("window", window), ("season", season), ("limit", "1")] + ranking.query
+            let first = try await client.send(.get, "leaderboards/\(escaped(leaderboard))/top", query: query)
+            ranking.ranking = first[text: "ranking"]
+        }
+        if ranking.ranking?.hasPrefix("clans") == true, ranking.ranking?.contains(":") == false {
+            throw ValidationError("Exports list players. Use --ranking scores, or laurel groups list for the clans.")
+        }
+        let isStandings = ranking.standings || ranking.ranking == "standings"
+        var export = RankingExport(format, columnCount: isStandings ? 2 : board.columns.count, withNames: names)
         var cursor: String?
         repeat {
-            let query = [
-                ("window", window), ("season", season), ("dimension", dimension), ("limit", "1000"),
-                ("metadata", "true"), ("order", order?.rawValue), ("cursor", cursor),
-                ("standings", standings ? "true" : nil),
-            ]
+            let rows: [(String, String?)] = [("limit", "1000"), ("metadata", "true"), ("cursor", cursor)]
+            let query = [("window", window), ("season", season), ("order", order?.rawValue)] + ranking.query + rows
             let page = try export.take(
                 await patiently(throughOutages: true) {
                     try await client.whole(

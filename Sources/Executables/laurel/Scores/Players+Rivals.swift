@@ -9,7 +9,7 @@ extension Players {
         @Option(help: "The id of one of their circles.") var circle: String?
         @Option(help: "Default: the all-time ranking.") var window: String?
         @Option(help: "Of the window, such as 2026-W47 or previous. Default: the current one.") var season: String?
-        @OptionGroup var ranking: RewardedRanking
+        @OptionGroup var ranking: RankingOptions
 
         func run() async throws {
             let query = ranking.query + [("circle", circle), ("window", window), ("season", season)]

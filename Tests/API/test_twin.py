@@ -39,7 +39,7 @@ OUTCOMES = [
     "submit_twice", "claim_twice", "redeem_twice", "submit_during_ban", "link_during_ban", "score stopped by an erasure",
     "player masked", "follow_refused", "invalid_code", "friend erased", "friends followed a link", "rank_friends", "rank_circle",
     "unknown_circle", "not_circle_owner", "circle inherited", "passed by a friend", "friend ahead is no news", "record lost",
-    "receipt sent late", "ghost from the inbox", "reward in the inbox",
+    "receipt sent late", "ghost from the inbox", "reward in the inbox", "rankings merged", "passed in the standings",
     "level.score_changed", "level.leader_changed", "level.set", "level.clear", "level_retired", "level_cleared", "flagged on a level",
     "standings by sum", "standings by points", "level.settled", "standings.settled", "level.reward_claimed", "standings.reward_claimed",
     "place kept on a level", "replay changed a level",

@@ -102,6 +102,18 @@ class Board:
         return [season for season in self.seasons() if not (season.is_sealed or season.is_backfill)
                 and min(season.end, self.windows[season.window].closing(season)) <= now]
 
+    def main_ranking(self, season: Season | None) -> str | None:
+        """None if each level has its own leader. The model's first rule for groups is that of `clan`."""
+        made = self.definition
+        has_cohorts = bool(season and season.window == "day" and "cohort_size" in made.get("tournament", {}))
+        if named := made.get("main_ranking"):
+            return "scores" if named == "cohort" and not has_cohorts else str(named)
+        present = {"standings": made.get("standings"), "clans": made["groups"], "cohort": has_cohorts, "scores": not self.has_cars}
+        return next(filter(present.get, present), None)
+
+    def is_decided_on_levels(self, season: Season | None) -> bool:
+        return (main := self.main_ranking(season)) in (None, "standings") or ":" in str(main)
+
     def rewards(self, season: Season) -> list[Document]:
         return [reward for reward in self.rules(season)["rewards"] if reward["window"] == season.window]
 

@@ -10,6 +10,7 @@ from laureld import Document
 from twin.board import Board
 from twin.entries import Entries, Entry, Score, badness
 from twin.seasons import Season
+from twin.standings import Standings
 from twin.tables import Table
 
 Verdict = bool | None
@@ -20,15 +21,11 @@ class Ranking:
     table: Table
     season: Season | None
     car: str | None
+    is_standings: bool = False
 
     @property
     def entries(self) -> Entries:
         return self.table.runs.get(self.car, {}) if self.car else self.table.entries
-
-    @property
-    def fields(self) -> Document:
-        season = self.season.query if self.season else {"window": None, "season": None}
-        return season | {"dimension": self.car and "car", "value": self.car}
 
 
 @dataclass
@@ -75,11 +72,35 @@ class Inbox:
 
     def rankings(self, now: datetime, cars: set[str]) -> list[Ranking]:
         running = [season for season in self.board.seasons() if season.start <= now < season.end]
-        return [Ranking(season.table if season else self.board.all_time, season, car)
-                for season in [None, *running] for car in [None, *sorted(cars)]]
+        return [Ranking(season.table if season else self.board.all_time, season, car, is_standings) for season in [None, *running]
+                for car, is_standings in [(None, False), *((car, False) for car in sorted(cars)), (None, True)]]
 
-    def rows(self, ranking: Ranking, viewer: str | None = None) -> list[Document]:
-        return self.board.rows(Table(ranking.table.order, ranking.entries) if ranking.car else ranking.table, viewer)
+    def is_watched(self, ranking: Ranking) -> bool:
+        if ranking.is_standings:
+            return self.board.main_ranking(ranking.season) == "standings"
+        return bool(ranking.car) or not self.board.is_decided_on_levels(ranking.season)
+
+    def cohort(self, ranking: Ranking, user: str) -> str | None:
+        """The player's, if only it counts."""
+        is_main = not ranking.car and self.board.main_ranking(ranking.season) == "cohort"
+        return ranking.table.values[user].get("cohort") if is_main else None
+
+    def fields(self, ranking: Ranking, user: str) -> Document:
+        """How an item names the ranking."""
+        value = ranking.car or self.cohort(ranking, user)
+        dimension = value and ("car" if ranking.car else "cohort")
+        name = f"{dimension}:{value}" if value else "standings" if ranking.is_standings else "scores"
+        season = ranking.season.query if ranking.season else {"window": None, "season": None}
+        return season | {"ranking": name, "dimension": dimension, "value": value}
+
+    def rows(self, ranking: Ranking, viewer: str | None = None, cohort: str | None = None) -> list[Document]:
+        table = ranking.table
+        if ranking.is_standings:
+            return Standings(self.board, ranking.season).seen_by(viewer)
+        if ranking.car or cohort:
+            table = Table(table.order, {user: entry for user, entry in ranking.entries.items()
+                                        if not cohort or table.values[user].get("cohort") == cohort})
+        return self.board.rows(table, viewer)
 
     def notice_departures(self, ranking: Ranking) -> None:
         for user, reader in self.readers[ranking].items():
@@ -98,12 +119,13 @@ class Inbox:
     def leaders(self, score: Score, now: datetime) -> dict[Ranking, set[str]]:
         """As the score's player sees them."""
         self.tick += 1
-        found = {ranking: {row["user"] for row in self.rows(ranking, score.user) if row["rank"] == 1}
-                 for ranking in self.rankings(now, {score.car} if score.car else set())}
-        for ranking, users in found.items():
+        found = {}
+        for ranking in self.rankings(now, {score.car} if score.car else set()):
             self.notice_departures(ranking)
-            for user in users:
-                self.readers[ranking][user].led = self.tick
+            if self.is_watched(ranking) and not ranking.is_standings:
+                found[ranking] = {row["user"] for row in self.rows(ranking, score.user) if row["rank"] == 1}
+                for user in found[ranking]:
+                    self.readers[ranking][user].led = self.tick
         return found
 
     def before_score(self, score: Score, now: datetime) -> None:
@@ -124,7 +146,8 @@ class Inbox:
     def read(self, ranking: Ranking, user: str, following: set[str], now: datetime) -> tuple[dict[str, Verdict], Verdict, Mark]:
         """Returns the verdicts on the friends who are ahead and on a lost record, and the next mark. The player has an entry."""
         reader, entries, columns = self.readers[ranking][user], ranking.entries, ranking.table.order["columns"]
-        ranks, old = {row["user"]: row["rank"] for row in self.rows(ranking, user)}, reader.mark
+        cohort, old = self.cohort(ranking, user), reader.mark
+        ranks = {row["user"]: row["rank"] for row in self.rows(ranking, user, cohort)}
         ahead = [other for other in ranks if ranks[other] < ranks[user]]
         friends = {other: entries[other].score[0] for other in ahead if other in following}
         reported = old.reported if old else 0
@@ -136,9 +159,19 @@ class Inbox:
         may_be_presumed = (not old or reader.has_left) and all(entries[other].at >= entries[user].at for other in ahead)
         has_led = reader.noted > reported or bool(old and old.is_first and not reader.has_left)
         record = bool(ahead) and (has_led or (None if reader.led > reported or may_be_presumed else False))
-        verdicts = {other: None if old and reader.has_left else has_passed(other, entries[other], entries[user], old, mark)
-                    for other in friends}
-        return verdicts, record, mark
+        if cohort or ranking.is_standings:
+            # Scores note no leaders here, so only the mark tells.
+            record = bool(ahead and old and old.is_first) and (None if reader.has_left else True)
+
+        def verdict(friend: str) -> Verdict:
+            if old and reader.has_left:
+                return None
+            if ranking.is_standings:
+                # A total has no time that could tell.
+                return bool(old and old.following == following and friend not in old.ahead)
+            return has_passed(friend, entries[friend], entries[user], old, mark)
+
+        return {friend: verdict(friend) for friend in friends}, record, mark
 
     def mark_read(self, user: str) -> str | None:
         """Returns the receipt to send, if there is one."""

@@ -1,5 +1,7 @@
 """Steps that read an inbox and mark it as read."""
 
+from dataclasses import dataclass
+from datetime import datetime
 from functools import cached_property
 
 from laureld import Document
@@ -10,7 +12,26 @@ from twin.entries import row_of
 from twin.friend_steps import FriendSteps
 from twin.inbox import Inbox, Mark, Ranking
 from twin.rewards import LevelPayout, payouts
-from twin.session import MismatchError
+from twin.session import MismatchError, brief
+
+NAME = ["ranking", "window", "season"]
+
+
+@dataclass
+class News:
+    """One rival in one ranking."""
+
+    ranking: Ranking
+    rival: str
+    item: Document
+    """The fields of an item whose chief ranking this is."""
+    index: int = 0
+    """Of the server's item that has it."""
+
+    @property
+    def line(self) -> Document:
+        rival = self.item["rival"]
+        return {"user": rival["user"], "record": self.item["record"], "rival_rank": rival["rank"], "rank": self.item["me"]["rank"]}
 
 
 class InboxSteps(FriendSteps):
@@ -38,35 +59,62 @@ class InboxSteps(FriendSteps):
         inbox, request = self.inboxes[self.name], self.target(f"GET /v1/players/{user}/inbox", leaderboard=self.name)
         page = self.check(request, lambda: {"next": None}, key=self.key_of(viewer))
         self.log.append((request := f"{request} as {viewer}", None))
-        items, marks = without_numbers(page["overtaken"]), {}
-        for ranking in inbox.rankings(self.now, self.board.cars - self.board.levels.retired()):
-            if user in ranking.entries:
-                found = [item for item in items if not difference(item, ranking.fields)]
-                items = [item for item in items if item not in found]
-                marks[ranking] = self.check_news(f"{request} {ranking.fields}", found, ranking, user, viewer)
-        if items:
-            raise MismatchError(f"{request} has news of other rankings: {items}")
+        items, marks, news = without_numbers(page["overtaken"]), {}, []
+        lines = [line | {"item": index, "user": item["rival"]["user"]} for index, item in enumerate(items) for line in item["rankings"]]
+        for ranking in filter(inbox.is_watched, inbox.rankings(self.now, self.board.cars - self.board.levels.retired())):
+            if user in ranking.entries and row_of(user, inbox.rows(ranking, user)):
+                name = {field: inbox.fields(ranking, user)[field] for field in NAME}
+                found = [line for line in lines if not difference(line, name)]
+                lines = [line for line in lines if line not in found]
+                marks[ranking], own = self.check_news(f"{request} {name}", found, ranking, user, viewer)
+                news += own
+        if lines:
+            raise MismatchError(f"{request} has news of other rankings: {lines}")
+        self.check_items(request, items, news, viewer)
         self.compare_sets(request, page["rewards"], self.claimable(user), "window", "season", "value", "standings")
         inbox.unsent[user] = page["receipt"], marks
 
-    def check_news(self, request: str, found: list[Document], ranking: Ranking, user: str, viewer: str | None) -> Mark:
+    def check_news(self, request: str, found: list[Document], ranking: Ranking, user: str, viewer: str | None) -> tuple[Mark, list[News]]:
+        """`found` are the elements of all items' `rankings` that name this one."""
         inbox = self.inboxes[self.name]
         following = {other for other in self.friends.listed("following", user) if not self.conceals(other, viewer)}
         verdicts, record, mark = inbox.read(ranking, user, following, self.now)
+        cohort = inbox.cohort(ranking, user)
         self.seen.update({"passed by a friend": True in verdicts.values(), "record lost": bool(record),
                           "friend ahead is no news": False in verdicts.values()})
-        is_lost = any(item["record"] for item in found) if record is None else record
-        rivals, own, expected = [item["rival"]["user"] for item in found], row_of(user, inbox.rows(ranking, user)), []
-        for place, row in enumerate(inbox.rows(ranking)):
+        is_lost = any(line["record"] for line in found) if record is None else record
+        rivals, own, news = [line["user"] for line in found], row_of(user, inbox.rows(ranking, user, cohort)), []
+        assert own
+        for place, row in enumerate(inbox.rows(ranking, None, cohort)):
             rival, is_record = row["user"], is_lost and place == 0
             if is_record or (rival in rivals if (verdict := verdicts.get(rival, False)) is None else verdict):
-                expected.append({"user": rival, "record": is_record, "rival": row | self.profile(rival, viewer), "me": own})
-        expected = [item | {"user": item["rival"]["user"]} for item in expected]
-        self.compare(request, {"overtaken": [item | {"user": rival} for item, rival in zip(found, rivals)]}, {"overtaken": expected})
-        for item in [item for item in found if item["attachment_path"]][:1]:
-            self.check_view(f"GET {item['attachment_path']}", ranking.entries[item["rival"]["user"]].metadata, viewer)
-            self.seen["ghost from the inbox"] += 1
-        return mark
+                item = inbox.fields(ranking, user) | {"record": is_record, "rival": row | self.profile(rival, viewer), "me": own}
+                news.append(News(ranking, rival, item))
+        self.compare_sets(request, found, [each.line for each in news], "rival_rank", "user")
+        self.seen.update({"passed in the standings": ranking.is_standings and bool(news), "passed in a cohort": bool(cohort and news)})
+        for each in news:
+            each.index = next(line["item"] for line in found if not difference(line, each.line))
+        return mark, news
+
+    def check_items(self, request: str, items: list[Document], news: list[News], viewer: str | None) -> None:
+        """There is one for each rival and score. A total joins its rival's latest score."""
+        def identity(each: News) -> tuple[str, datetime | None]:
+            scores = [other for other in news if other.rival == each.rival] if each.ranking.is_standings else [each]
+            times = [other.ranking.entries[each.rival].at for other in scores if not other.ranking.is_standings]
+            return each.rival, max(times, default=None)
+
+        pairs = {(identity(each), each.index) for each in news}
+        if not len(pairs) == len(dict(pairs)) == len(items):
+            raise MismatchError(f"{request} hasn't one item for each rival and score: {sorted(pairs, key=str)} in {brief(items)}")
+        for index, item in enumerate(items):
+            merged = [each for each in news if each.index == index]
+            chief = max(merged, key=lambda each: (
+                not each.ranking.is_standings, each.item["record"], all(each.item[field] == item[field] for field in NAME)))
+            self.compare(request, item, chief.item | ({"attachment_path": None} if chief.ranking.is_standings else {}))
+            self.seen["rankings merged"] += len(merged) > 1
+            if item["attachment_path"]:
+                self.check_view(f"GET {item['attachment_path']}", chief.ranking.entries[chief.rival].metadata, viewer)
+                self.seen["ghost from the inbox"] += 1
 
     def claimable(self, user: str) -> list[Document]:
         board, rewards = self.board, []

@@ -1,13 +1,20 @@
 """Overall standings, counted anew from the levels' rankings on every read."""
 
 from collections import defaultdict
-from collections.abc import Container
 
 from laureld import Document
 
 from twin.board import Board
 from twin.entries import badness
 from twin.seasons import Season
+
+Totals = dict[str, tuple[list[float], list[float]]]
+"""Each player's sort key and `scores`."""
+
+
+def in_order(totals: Totals) -> list[Document]:
+    rows = sorted((key, user, scores) for user, (key, scores) in totals.items())
+    return [{"rank": 1 + sum(other[0] < key for other in rows), "user": user, "scores": scores} for key, user, scores in rows]
 
 
 class Standings:
@@ -20,8 +27,8 @@ class Standings:
             self.rule, self.retired = season.definition["standings"], season.retired
         self.placed = set(board.places(season)) if season else self.table.entries.keys() - board.moderation.hidden()
 
-    def totals(self, users: set[str]) -> dict[str, tuple[list[float], list[float]]]:
-        """Each player's sort key and `scores`, if these players take places."""
+    def totals(self, users: set[str]) -> Totals:
+        """If these players take places."""
         assert self.rule
         points, shares = self.rule.get("points"), defaultdict(list)
         for car in self.table.runs.keys() - self.retired:
@@ -42,15 +49,22 @@ class Standings:
         self.board.seen[f"standings by {self.rule['by']}"] += len(totals) > 1
         return totals
 
-    def rows(self, unseen: Container[str] = ()) -> list[Document]:
-        """Unseen players still take their places on the levels."""
-        totals = sorted((key, user, scores) for user, (key, scores) in self.totals(self.placed).items() if user not in unseen)
-        return [{"rank": 1 + sum(other[0] < key for other in totals), "user": user, "scores": scores} for key, user, scores in totals]
+    def rows(self) -> list[Document]:
+        """With the invisible players who keep their places."""
+        return in_order(self.totals(self.placed))
+
+    def seen_by(self, viewer: str | None) -> list[Document]:
+        """A hidden viewer is ranked by the total that their places would earn, among the others' real ones."""
+        unseen = self.board.moderation.hidden() | self.table.erased.keys()
+        totals = {user: total for user, total in self.totals(self.placed).items() if user not in unseen}
+        if viewer and viewer in unseen and (own := self.totals(self.placed | {viewer}).get(viewer)):
+            totals[viewer] = own
+        return in_order(totals)
 
     def top(self) -> Document:
         if not self.rule:
             return {"code": "invalid_parameter"}
-        rows = self.rows(self.board.moderation.hidden() | self.table.erased.keys())
+        rows = self.seen_by(None)
         return {"entries": rows, "total": len(rows)}
 
     def own_row(self, user: str) -> Document:

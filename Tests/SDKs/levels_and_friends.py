@@ -36,9 +36,9 @@ def part(value: Any, shape: object) -> object:
 class Friends(Stage):
     client: str
 
-    def start_rally(self) -> None:
+    def start_rally(self, definition: Document = RALLY) -> None:
         self.enter_test_project()
-        self.create("race", RALLY)
+        self.create("race", definition)
         self.ask("POST", f"{BOARD}/clock?to=2031-03-05T12:00:00Z")
         self.connect("guest", publishable_key=self.make_key("publishable"))
         self.me = self.driver.call("sign_in")["user"]
@@ -72,6 +72,7 @@ class Friends(Stage):
             {"value": ALPS, "title": "The Alps", "players": 2, "retired": False, "record": {"user": self.me}, "me": {"rank": 2}}]})
         self.typed("levels", user=BOB, cursor=first["next_cursor"], gives={"levels": [{"value": "bay", "me": None}], "next_cursor": None})
         self.typed("top", standings=True, gives={"entries": [{"scores": [90, 2]}, {"user": "cid"}, {"user": BOB}]})
+        self.typed("top", ranking="main", gives={"ranking": "standings", "entries": [{"scores": [90, 2]}, {"user": "cid"}, {"user": BOB}]})
         self.driver.call("live", standings=True)
         self.driver.hear({"me": f"1 {self.me} 90,2"})
 
@@ -81,12 +82,24 @@ class Friends(Stage):
         cup: Document = {"reward": "cup", "standings": True, "value": None}
         self.typed("rewards", window="weekly", dimension=ON_ALPS, gives={"winners": [gold]})
         self.typed("rewards", window="weekly", standings=True, gives={"winners": [cup]})
+        self.typed("rewards", window="weekly", ranking=ON_ALPS, gives={"winners": [gold]})
         inbox = self.typed("inbox", gives={"rewards": [{"leaderboard": "race", "season": "2031-W10", "rank": 1}] * 2})
         for item in reversed(inbox["rewards"]):
             self.typed("claim_reward", gives=cup if item["standings"] else gold)
         self.typed("inbox", gives={"rewards": []})
         self.connect("server", key=self.key)
         self.typed("result", window="weekly", dimension=ON_ALPS, gives={"places": [{"claimed": gold}, {"user": BOB}]})
+
+    def test_a_clan_s_reward_is_claimed_from_the_inbox(self) -> None:
+        self.start_rally({
+            "dimensions": ["clan"], "groups": [{"dimension": "clan"}], "windows": RALLY["windows"],
+            "rewards": [{"name": "victory", "rank": 1, "ranking": "clans"}]})
+        self.ask("PUT", f"{BOARD}/memberships/{self.me}?group=owls")
+        self.submit("race", self.me, 5)
+        self.ask("POST", f"{BOARD}/clock?seconds=604800")
+        self.typed("inbox", gives={"rewards": [{"reward": "victory", "ranking_name": "clans"}]})
+        self.typed("claim_reward", gives={"reward": "victory", "ranking": "clans"})
+        self.typed("inbox", gives={"rewards": []})
 
     def test_levels_keep_their_laps_in_a_full_queue_and_refuse_outdated_ones(self) -> None:
         def enqueue(track: str, score: int, **more: int) -> Document:
@@ -181,7 +194,9 @@ class Friends(Stage):
         self.typed("friends", **query, circle=circle, gives={"entries": [{"user": "cid"}, {"user": self.me}]})
 
         news = {"leaderboard": "race", "value": ALPS, "record": False, "rival": profile, "me": {"scores": [90]}}
-        inbox = self.typed("inbox", leaderboard="race", gives={"overtaken": [news] * 2, "next_cursor": None})
+        lost = {"ranking": ON_ALPS, "record": False, "rival_rank": 2, "rank": 4}
+        news |= {"ranking_name": ON_ALPS, "rankings": [lost | {"window": None}, lost | {"window": "weekly", "season": "2031-W10"}]}
+        inbox = self.typed("inbox", leaderboard="race", gives={"overtaken": [news], "next_cursor": None})
         self.typed("ghost", gives="ghost")
         self.typed("mark_inbox_read", inbox["receipt"])
         self.typed("inbox", gives={"overtaken": []})

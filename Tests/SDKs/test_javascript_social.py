@@ -53,7 +53,8 @@ class Social(Stage):
             const { levels: [alps], nextCursor } = await bob.cup.levels({ limit: 1 })
             same([alps.title, alps.players, alps.record?.name, alps.me?.scores], ['Alps', 2, 'Ann', [80]])
             same((await cup.levels({ cursor: nextCursor! })).levels.map(each => [each.value, each.me === null]), [['coast', true]])
-            const overall = await bob.cup.top({ standings: true, limit: 1 })
+            const overall = await bob.cup.top({ ranking: 'main', limit: 1 })
+            same(overall.ranking, 'standings')
             same([overall.entries[0].scores, (await overall.next())?.entries[0].scores], [[90, 2], [80, 1]])
 
             await server.request('POST', '/v1/leaderboards/cup/clock?seconds=604800')
@@ -88,6 +89,18 @@ class Social(Stage):
             await cup.unsetLevel('coast')
             same([await refusal(bob.lap('coast', 9)), await refusal(cup.clearLevel('moon'))], [null, 'unknown_level'])
             """, windows=[{"name": "weekly", "every": "week"}], rewards=rewards)
+
+    def test_a_clan_s_reward_is_claimed_from_the_inbox(self) -> None:
+        self.enter_test_project()
+        self.play("""
+            await server.request('POST', '/v1/leaderboards/cup/clock?to=2031-03-05T12:00:00Z')
+            await cup.joinGroup(ann.id, 'owls'), await cup.submit(ann.id, 5)
+            await server.request('POST', '/v1/leaderboards/cup/clock?seconds=604800')
+            const [won] = await ann.readInbox(() => {})
+            same([won.rankingName, (await ann.cup.claim(ann.id, won.ranking)).reward], ['clans', 'victory'])
+            same((await ann.cup.winners({ window: 'weekly' })).winners.map(each => [each.name, each.group]), [['Ann', 'owls']])
+            """, columns=[{}], dimensions=["clan"], standings=None, groups=[{"dimension": "clan"}],
+            windows=[{"name": "weekly", "every": "week"}], rewards=[{"name": "victory", "rank": 1, "ranking": "clans"}])
 
     def test_friends_circles_and_the_inbox_work_with_lost_responses_and_without_a_stream(self) -> None:
         repeated = ("/friend-code", "/friends", "/circles", "/inbox/read")
@@ -126,7 +139,11 @@ class Social(Stage):
             const news: Overtaking[] = []
             await Promise.all([1, 2].map(() => ann.readInbox(item => news.push(item))))
             const ghosts = await Promise.all(news.map(async item => `${item.rival.name} ${item.value} ${await ann.ghost(item)}`))
-            same(ghosts.sort(), ['Bob alps 20', 'Bob null 15'])
+            same([ghosts, news[0].rankingName], [['Bob alps 20'], 'track:alps'])
+            same(news[0].rankings.map(each => [each.ranking, each.rivalRank, each.rank]), [['track:alps', 2, 3], ['standings', 1, 3]])
+            await ann.lap('coast', 20), await ann.lap('dunes', 20), await ann.readInbox(() => {}), await bob.lap('dunes', 25)
+            const { overtaken: [overall] } = await ann.inbox()
+            same([overall.rankingName, (await ann.cup.top(overall.ranking)).entries[0].scores], ['standings', [60, 3]])
 
             const { id, invitationCode } = await cid.createCircle('Class')
             same(names((await ann.joinCircle(invitationCode!)).members), ['Cid', 'Ann'])

@@ -125,6 +125,8 @@ export interface Definition {
   /** The values of a `run` dimension are levels. */
   dimensions?: { name: string; of: string }[]
   standings?: { dimension: string; by: 'sum' | 'points'; points?: number[] } | null
+  /** Absent unless the definition names it. */
+  mainRanking?: string
   runs?: {
     required: boolean
     seed: 'fresh' | 'season'
@@ -219,7 +221,7 @@ export interface Group extends Scored {
   members: number
 }
 
-/** `rewards` and `claim` also work with a player token. The others need the `admin` scope. */
+/** `winners`, `rewards`, `claim` and `claimAll` also work with a player token. The others need the `admin` scope. */
 export interface ResultCalls {
   /** A season's state and a page of its places. */
   result(query: SeasonQuery): Promise<SeasonResult & Paged & { places: Placing[] }>
@@ -227,7 +229,11 @@ export interface ResultCalls {
   erasedPlaces(query: Omit<SeasonQuery, 'user'>): Promise<Paged & { season: string | null, places: ErasedPlace[] }>
   /** Settles a held result, which allows claims. */
   confirm(season: SeasonName): Promise<SeasonResult>
-  /** A page of a season's winners. They can claim once it is `final`. */
+  /** A page of a season's winners in all rankings. A short page can have a `nextCursor`. */
+  winners(query: Omit<SeasonQuery, keyof RewardScope>): Promise<SeasonWinners>
+  /** Claims all of the user's prizes of a season. It returns those claimed with this idempotency key, also on a retry. */
+  claimAll(user: string, options: Omit<ClaimOptions, keyof RewardScope>): Promise<ClaimedPrizes>
+  /** A page of a season's winners in one ranking. They can claim once it is `final`. */
   rewards(query: SeasonQuery): Promise<Paged & { season: string | null; final: boolean; winners: Winner[] }>
   /** Succeeds for one idempotency key. Any other fails with `already_claimed`. */
   claim(user: string, options: ClaimOptions): Promise<Winner>
@@ -257,8 +263,8 @@ export interface Paged {
   nextCursor: string | null
 }
 
-/** Selects the rewards of a level or of the overall standings. */
-export type RewardScope = Pick<Ranking, 'dimension' | 'standings'>
+/** Selects the rewards of one ranking. */
+export type RewardScope = Pick<Ranking, 'ranking' | 'dimension' | 'standings'>
 
 export interface SeasonQuery extends Paging, RewardScope {
   window: string
@@ -332,6 +338,35 @@ export interface Award {
   dimension?: string
   value?: string
   standings?: boolean
+  /** The ranking's name, if it is one of clans. */
+  ranking?: string
+}
+
+/** A reward in any ranking. Its scores decided the rank, and are absent if the player has lost that rank since their claim. */
+export interface Prize extends Pick<Award, 'reward' | 'rank' | 'prize' | 'claimedAt'>, Partial<Scored> {
+  /** Such as `standings`, `clans`, `cohort:3` or `track:alps`. */
+  ranking: string
+  league?: string
+  /** The clan, whose rank and scores these are. */
+  group?: string
+}
+
+export interface SeasonWinners extends Paged {
+  window: string
+  season: string | null
+  /** The winners are a preview until it is `settled`. */
+  state: 'running' | 'ended' | 'held' | 'settled'
+  waitingFor: 'late_scores' | 'verdicts' | 'reviews' | 'confirmation' | null
+  settledAt: string | null
+  winners: (Prize & ProfileFields & { user: string; name?: string })[]
+}
+
+export interface ClaimedPrizes {
+  season: string
+  user: string
+  prizes: Prize[]
+  /** How many more prizes wait for a verdict or a review. */
+  held: number
 }
 
 export interface Winner extends Award, ProfileFields {

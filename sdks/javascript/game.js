@@ -400,6 +400,16 @@ export class Leaderboard extends internals.Leaderboard {
     return this.#list('rewards', 'winners', query)
   }
 
+  async winners(query = {}) {
+    return this.#list('winners', 'winners', query)
+  }
+
+  /** @param {string} user @param {Fields} query */
+  async claimAll(user, query = {}) {
+    const { prizes, ...rest } = await this.#call('POST', `winners/${segment(user)}/claim`, { ...query, key: query.key ?? randomKey() })
+    return { ...convert(rest), prizes: prizes.map(convert) }
+  }
+
   /** @param {string} user */
   async claim(user, query = {}) {
     return this.#pay('claim', user, query)

@@ -58,7 +58,7 @@ export interface Leaderboard {
   top(query?: Omit<Query, 'radius'>): Promise<Page>
   around(user: string, query?: Ranking & Pick<Query, 'radius'>): Promise<Page>
   /** Null if the user has no entry. */
-  rank(user: string, query?: Ranking): Promise<(Entry & { total: number; percentile: number }) | null>
+  rank(user: string, query?: Ranking): Promise<(Entry & Pick<Page, 'ranking'> & { total: number; percentile: number }) | null>
   /** Up to 500 users, in the given order, or with `sorted` in that of their ranks. */
   ranks(users: string[], query?: Ranking & { sorted?: boolean }): Promise<{ entries: Entry[]; notFound: string[]; total: number }>
   /**
@@ -86,9 +86,14 @@ export interface Ranking {
   window?: string
   /** Such as `2026-W47` or `previous`. */
   season?: string
-  /** Such as `country:NO`, or the level `track:alps`. */
+  /**
+   * `main`, `scores` (the default), `standings`, `clans`, `cohort`, or a dimension's value such as `track:alps` or `country:NO`.
+   * In the standings, `scores` are a total and a number of levels.
+   */
+  ranking?: string
+  /** The older spelling of `ranking: 'track:alps'`. Don't pass both. */
   dimension?: string
-  /** The overall standings, whose `scores` are a total and a number of levels. Not with `dimension`. */
+  /** The older spelling of `ranking: 'standings'`. Don't pass both. */
   standings?: boolean
   /** Whether entries carry their metadata. */
   metadata?: boolean
@@ -123,7 +128,10 @@ export interface Entry extends ProfileFields {
   rank: number
   /** The rank among friends, in a circle, or among the users of `ranks` with `sorted`. */
   relativeRank?: number
+  /** In a ranking of clans, the clan's name. */
   user: string
+  /** Only a clan has it. */
+  members?: number
   name?: string
   /** Such as `1:23.456`, if a column has a format or unit. */
   display?: string
@@ -136,6 +144,8 @@ export interface Entry extends ProfileFields {
 }
 
 export interface Page {
+  /** The name that the query's `ranking` stands for, such as `cohort:3` for `main`. Absent without that option, and among friends. */
+  ranking?: string
   entries: Entry[]
   me: Entry | null
   total: number

@@ -143,7 +143,7 @@ export class Laurel {
         (page.entries && error.status && error.status !== 401 && !['player_blocked', 'invalid_parameter', 'unknown_circle'].includes(error.code)),
       show(data) {
         page = { ...page, ...data }
-        const text = JSON.stringify([page.entries, page.me, page.total, page.season, page.season_over])
+        const text = JSON.stringify([page.entries, page.me, page.total, page.ranking, page.season, page.season_over])
         if (!page.entries || text === shown || signal.aborted) return
         shown = text
         idle = 0

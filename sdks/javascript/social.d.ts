@@ -78,7 +78,7 @@ export interface LevelOptions extends Abortable {
   by?: string
 }
 
-export interface LevelQuery extends LevelOptions, Paging, Omit<Ranking, 'dimension' | 'standings'> {
+export interface LevelQuery extends LevelOptions, Paging, Omit<Ranking, 'ranking' | 'dimension' | 'standings'> {
   /** Whose entries are `me`. Default: the signed-in player. */
   user?: string
   /** Only values that begin with this. */
@@ -151,7 +151,7 @@ export interface Inbox extends Paged {
   receipt: string | null
 }
 
-/** One for each rival and ranking, so a lap can make several. */
+/** One for each rival and score. Its fields describe the chief of its `rankings`: a lost record, if there is one. */
 export interface Overtaking {
   leaderboard: string
   /** Null for all-time. */
@@ -161,7 +161,11 @@ export interface Overtaking {
   dimension: string | null
   value: string | null
   /** The same as a query, such as for `top`. */
-  ranking: Pick<Ranking, 'window' | 'season' | 'dimension'>
+  ranking: Pick<Ranking, 'window' | 'season' | 'ranking' | 'dimension'>
+  /** Such as `track:alps` or `standings`. Null from a server before 0.4.0. */
+  rankingName: string | null
+  /** All rankings in which this score passed the player. Empty from a server before 0.4.0. */
+  rankings: { ranking: string; window: string | null; season: string | null; record: boolean; rivalRank: number; rank: number }[]
   /** Whether the rival took first place from the player. Otherwise the player follows them. */
   record: boolean
   rival: Entry
@@ -170,10 +174,12 @@ export interface Overtaking {
   attachmentPath: string | null
 }
 
-export interface ClaimableReward extends Omit<Award, 'claimedAt'> {
+export interface ClaimableReward extends Omit<Award, 'claimedAt' | 'ranking'> {
   leaderboard: string
   window: string
   season: string
   /** The options for `claim`. */
   ranking: game.ClaimOptions
+  /** The ranking's name, if it is one of clans. */
+  rankingName: string | null
 }

@@ -128,7 +128,7 @@ export class Laurel extends internals.Laurel {
 
   async inbox(query = {}, user = this.#me()) {
     const page = await this.#list(user, 'inbox', query)
-    return { ...page, overtaken: page.overtaken.map(inboxItem), rewards: page.rewards.map(inboxItem) }
+    return { ...page, overtaken: page.overtaken.map((/** @type {Fields} */ item) => inboxItem({ rankings: [], ...item })), rewards: page.rewards.map(inboxItem) }
   }
 
   /** @param {string | null} receipt */
@@ -227,9 +227,11 @@ async function list(laurel, path, { signal, ...query }) {
 
 /** @param {Fields} json */
 function inboxItem(json) {
-  const { window, season, dimension, value, standings } = json
-  const ranking = { window, season, dimension: dimension && `${dimension}:${value}`, standings }
-  return { ...convert(json), ranking: Object.fromEntries(Object.entries(ranking).filter(([, given]) => given)) }
+  const { window, season, dimension, value, standings, ranking: rankingName = null } = json
+  // Nodes of 0.3.0 refuse `ranking`, so the query has it only where the older spelling can't select the ranking.
+  const ranking = !dimension && !standings && rankingName !== 'scores' && rankingName
+  const query = { window, season, ranking, dimension: dimension && `${dimension}:${value}`, standings }
+  return { ...convert(json), rankingName, ranking: Object.fromEntries(Object.entries(query).filter(([, given]) => given)) }
 }
 
 /** @param {string} id */

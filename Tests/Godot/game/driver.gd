@@ -44,7 +44,7 @@ func perform(step: Dictionary) -> Variant:
 		details["at"] = step.at / 1000.0
 	if "attachment" in step:
 		details["attachment"] = Marshalls.base64_to_raw(step.attachment)
-	var ranking := pick(step, ["window", "season", "dimension", "standings", "circle"])
+	var ranking := pick(step, ["window", "season", "ranking", "dimension", "standings", "circle"])
 	var query := ranking.merged(pick(step, ["user", "limit", "cursor", "from_rank", "sorted", "min_score", "max_score", "buckets", "ranks", "state"]))
 	var updates: Array = step.get("updates", []).map(
 		func(each: Dictionary) -> Dictionary: return {"leaderboard": each.board, "user": each.user, "score": number(each.score)}
@@ -67,7 +67,8 @@ func perform(step: Dictionary) -> Variant:
 		"run", "run_attachment": return await board.call(step["call"], step.id)
 		"decide_run": return await board.decide_run(step.id, step.verdict, step.get("reason", ""))
 		"describe": return await board.describe()
-		"result", "rewards": return await board.call(step["call"], step.window, query)
+		"result", "rewards", "winners": return await board.call(step["call"], step.window, query)
+		"claim_all": return await board.claim_all(step.window, step.season, step.get("key", ""), user)
 		"claim": return await board.claim(step.window, step.season, step.get("key", ""), user)
 		"tournament", "join", "leave_group": return await board.call(step["call"], user)
 		"group": return await board.group(step.group)
@@ -137,7 +138,7 @@ func describe(kind: String, it: Variant) -> Dictionary:
 		"batch", "atomic":
 			return {"results": it.results.map(func(each: LaurelPlace) -> String: return each.error.code if each.error else str(each.score))}
 		"rank":
-			var entry := fields(it, ["metadata", "percentile", "name", "display", "attachment_bytes"])
+			var entry := fields(it, ["metadata", "percentile", "name", "display", "attachment_bytes", "ranking"])
 			return entry.merged({"entry": row(it), "at": roundi(it.updated_at * 1000)})
 		"ranks": return {"entries": it.entries.map(row), "not_found": it.not_found, "relative": column(it.entries, "relative_rank")}
 		"start_run": return fields(it, ["ticket", "seed"])
@@ -151,6 +152,12 @@ func describe(kind: String, it: Variant) -> Dictionary:
 				"hold": it.rules.hold_claims, "cursor": or_null(it.next_cursor), "places": it.places.map(placed),
 			}
 		"rewards": return {"final": it.final, "winners": it.winners.map(won), "cursor": or_null(it.next_cursor)}
+		"winners":
+			return {
+				"summary": [it.season, it.state, or_null(it.waiting_for), it.settled_at > 0], "winners": it.winners.map(awarded),
+				"cursor": or_null(it.next_cursor),
+			}
+		"claim_all": return {"prizes": it.prizes.map(awarded), "held": it.held}
 		"claim": return {"winner": won(it)}
 		"seasons": return {"seasons": it.seasons.map(line.bind(["window", "season", "entries"]))}
 		"resets": return {"seasons": it.seasons.map(line.bind(["window", "season"]))}
@@ -200,7 +207,16 @@ func problem(error: LaurelError) -> Dictionary:
 
 
 func rows(it: LaurelPage) -> Dictionary:
-	return {"entries": it.entries.map(row), "me": row(it.me), "total": it.total} if it else {}
+	if it == null:
+		return {}
+	return {
+		"entries": it.entries.map(row), "me": row(it.me), "total": it.total, "ranking": or_null(it.ranking),
+		"members": column(it.entries, "members"),
+	}
+
+
+func awarded(it: LaurelWinner) -> Array:
+	return [line(it, ["user", "ranking", "reward", "rank", "scores"]), or_null(it.group), or_null(it.prize), it.claimed_at > 0]
 
 
 func row(it: LaurelEntry) -> Variant:

@@ -31,10 +31,20 @@ static class Driver
     static void Tell(string name, Document more = null) => Console.WriteLine(Json.Write(new Document(more ?? new Document()) { ["event"] = name }));
     static string Row(Entry entry) => entry == null ? null : $"{entry.Rank} {entry.User} {string.Join(",", entry.Scores)}";
     static string User(Queued item) => item.Submission.At<string>("user");
-    static Document Rows(Page rows) => new Document { ["entries"] = rows?.Entries.Select(Row), ["me"] = Row(rows?.Me), ["total"] = rows?.Total };
     static Score Number(string text) => long.TryParse(text, out var whole) ? (Score)whole : (Score)double.Parse(text, CultureInfo.InvariantCulture);
 
     static object[] Won(Winner each) => new object[] { each.User, each.Reward, each.Rank, each.Prize, each.ClaimedAt != null };
+
+    static Document Rows(Page rows) => new Document
+    {
+        ["entries"] = rows?.Entries.Select(Row), ["me"] = Row(rows?.Me), ["total"] = rows?.Total, ["ranking"] = rows?.Ranking,
+        ["members"] = rows?.Entries.Select(each => each.Members ?? 0),
+    };
+
+    static object[] Prize(Winner each) => new object[]
+    {
+        $"{each.User} {each.Ranking} {each.Reward} {each.Rank} {string.Join(",", each.Scores)}", each.Group, each.Prize, each.ClaimedAt != null,
+    };
 
     static object[] Placed(Placing each) => new object[]
     {
@@ -102,7 +112,7 @@ static class Driver
         var ranking = new Ranking
         {
             Window = step.At<string>("window"), Season = step.At<string>("season"), Dimension = step.At<string>("dimension"), Metadata = true,
-            Standings = step.At<bool>("standings"),
+            Name = step.At<string>("ranking"), Standings = step.At<bool>("standings"),
         };
         switch (step.At<string>("call"))
         {
@@ -124,8 +134,8 @@ static class Driver
                 var entry = await board.RankAsync(user, ranking);
                 return new Document
                 {
-                    ["entry"] = Row(entry), ["metadata"] = entry?.Metadata, ["percentile"] = entry?.Percentile,
-                    ["at"] = entry?.UpdatedAt.Value.ToUnixTimeMilliseconds(),
+                    ["entry"] = Row(entry), ["ranking"] = entry?.Ranking, ["metadata"] = entry?.Metadata, ["percentile"] = entry?.Percentile,
+                    ["at"] = entry?.UpdatedAt?.ToUnixTimeMilliseconds(),
                     ["name"] = entry?.Name, ["display"] = entry?.Display, ["attachment_bytes"] = entry?.AttachmentBytes,
                 };
             case "ranks":
@@ -146,6 +156,16 @@ static class Driver
             case "rewards":
                 var rewards = await board.RewardsAsync(ranking.Window, ranking.Season, user, limit, step.At<string>("cursor"));
                 return new Document { ["final"] = rewards.Final, ["winners"] = rewards.Winners.Select(Won), ["cursor"] = rewards.NextCursor };
+            case "winners":
+                var all = await board.WinnersAsync(ranking.Window, ranking.Season, user, limit, step.At<string>("cursor"));
+                return new Document
+                {
+                    ["summary"] = new object[] { all.Season, all.State, all.WaitingFor, all.SettledAt != null },
+                    ["winners"] = all.Winners.Select(Prize), ["cursor"] = all.NextCursor,
+                };
+            case "claim_all":
+                var claimed = await board.ClaimAllAsync(user, ranking.Window, ranking.Season, details.Key);
+                return new Document { ["prizes"] = claimed.Prizes.Select(Prize), ["held"] = claimed.Held };
             case "claim":
                 var winner = await board.ClaimAsync(user, ranking.Window, ranking.Season, details.Key);
                 return new Document { ["winner"] = Won(winner) };

@@ -17,7 +17,16 @@ func row(_ entry: Entry?) -> JSON { entry.map { "\($0.rank) \($0.user) \(text($0
 func user(_ item: ScoreQueue.Item) -> String { item.submission["user"].string ?? "" }
 
 func rows(_ page: Page?) throws -> JSON {
-    try ["entries": json(page?.entries.map(row)), "me": row(page?.me), "total": json(page?.total)]
+    let members: [Int]? = page?.entries.map { $0.members ?? 0 }
+    return try [
+        "entries": json(page?.entries.map(row)), "me": row(page?.me), "total": json(page?.total),
+        "ranking": json(page?.ranking), "members": json(members),
+    ]
+}
+
+func awarded(_ each: Winner) throws -> JSON {
+    let line: JSON = "\(each.user) \(each.ranking ?? "") \(each.reward) \(each.rank) \(text(each.scores))"
+    return try [line, json(each.group), each.prize, .bool(each.claimedAt != nil)]
 }
 
 func won(_ each: Winner) throws -> JSON {
@@ -108,8 +117,8 @@ struct Driver {
             step["metadata"].object, step["dimensions"].object?.mapValues { $0.string! } ?? [:]
         )
         let plain = Ranking(
-            window: step["window"].string, season: step["season"].string, dimension: step["dimension"].string,
-            metadata: true)
+            window: step["window"].string, season: step["season"].string, ranking: step["ranking"].string,
+            dimension: step["dimension"].string, metadata: true)
         let ranking = step["standings"] == true ? .standings(window: step["window"].string) : plain
         let (window, season) = (step["window"].string ?? "", step["season"].string ?? "previous")
         let attachment = step["attachment"].string.flatMap { Data(base64Encoded: $0) }
@@ -136,7 +145,7 @@ struct Driver {
             return try [
                 "entry": row(entry), "metadata": json(entry?.metadata), "percentile": json(entry?.percentile),
                 "at": json(time), "name": json(entry?.name), "display": json(entry?.display),
-                "attachment_bytes": json(entry?.attachmentBytes),
+                "attachment_bytes": json(entry?.attachmentBytes), "ranking": json(entry?.ranking),
             ]
         case "ranks":
             let users = step["users"].array!.map { $0.string! }
@@ -339,6 +348,20 @@ struct Driver {
         let (user, group) = (step["user"].string, step["group"].string)
         switch step["call"] {
         case "attachment": return try await ["attachment": json(board.attachment(user: user!, in: ranking))]
+        case "winners":
+            let found = try await board.winners(
+                window: step["window"].string!, season: step["season"].string ?? "previous", user: user,
+                limit: step["limit"].int ?? 100, cursor: step["cursor"].string)
+            let summary: JSON = try [
+                json(found.season), json(found.state.rawValue), json(found.waitingFor), .bool(found.settledAt != nil),
+            ]
+            return try [
+                "summary": summary, "winners": .array(found.winners.map(awarded)), "cursor": json(found.nextCursor),
+            ]
+        case "claim_all":
+            let found = try await board.claimAll(
+                user: user!, window: step["window"].string!, season: step["season"].string!, key: step["key"].string)
+            return try ["prizes": .array(found.prizes.map(awarded)), "held": json(found.held)]
         case "describe": return try await ["title": json(board.describe().title)]
         case "seasons":
             let seasons = try await board.seasons().seasons

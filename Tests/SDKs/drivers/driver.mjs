@@ -7,7 +7,11 @@ const say = value => console.log(JSON.stringify(value))
 /** @param {import('laurel-client/node').Entry | null} entry */
 const row = entry => entry && `${entry.rank} ${entry.user} ${entry.scores}`
 /** @param {import('laurel-client/node').Page | null} page */
-const rows = page => (page ? { entries: page.entries.map(row), me: row(page.me), total: page.total } : { entries: null })
+const rows = page => (!page ? { entries: null } : {
+  entries: page.entries.map(row), me: row(page.me), total: page.total, ranking: page.ranking, members: page.entries.map(each => each.members ?? 0),
+})
+/** @param {string} user @param {import('laurel-client/node').Prize} each */
+const prize = (user, each) => [`${user} ${each.ranking} ${each.reward} ${each.rank} ${each.scores}`, each.group, each.prize, each.claimedAt !== null]
 /** @param {import('laurel-client/node').Winner} each */
 const winner = each => [each.user, each.reward, each.rank, each.prize, each.claimedAt !== null]
 /** @param {import('laurel-client/node').RecordedScore} each */
@@ -51,7 +55,7 @@ async function call(step) {
   const attachment = step.attachment && Uint8Array.from(atob(step.attachment), letter => letter.charCodeAt(0))
   const { metadata, dimensions, build, run } = step
   const details = { at: step.at && new Date(step.at), metadata, dimensions, build, attachment, run, key }
-  const ranking = { window: step.window, season: step.season, dimension: step.dimension, metadata: true }
+  const ranking = { window: step.window, season: step.season, ranking: step.ranking, dimension: step.dimension, metadata: true }
   switch (step.call) {
     case 'submit': {
       const place = await board.submit(user, scores, details)
@@ -69,7 +73,7 @@ async function call(step) {
       const entry = await board.rank(user, ranking)
       return {
         name: entry?.name, display: entry?.display, attachment_bytes: entry?.attachmentBytes,
-        entry: row(entry), metadata: entry?.metadata, percentile: entry?.percentile, at: Date.parse(entry?.updatedAt ?? ''),
+        entry: row(entry), ranking: entry?.ranking, metadata: entry?.metadata, percentile: entry?.percentile, at: Date.parse(entry?.updatedAt ?? ''),
       }
     }
     case 'ranks': {
@@ -88,6 +92,15 @@ async function call(step) {
     case 'rewards': {
       const found = await board.rewards({ window, season, user, limit, cursor })
       return { final: found.final, winners: found.winners.map(winner), cursor: found.nextCursor }
+    }
+    case 'winners': {
+      const found = await board.winners({ window, season, user, limit, cursor })
+      const winners = found.winners.map(each => prize(each.user, each))
+      return { summary: [found.season, found.state, found.waitingFor, found.settledAt !== null], winners, cursor: found.nextCursor }
+    }
+    case 'claim_all': {
+      const found = await board.claimAll(user, { window, season, key })
+      return { prizes: found.prizes.map(each => prize(found.user, each)), held: found.held }
     }
     case 'claim': return { winner: winner(await board.claim(user, { window, season, key })) }
     case 'confirm': return { settled_by: (await board.confirm({ window, season })).settledBy }
@@ -153,7 +166,7 @@ async function call(step) {
     case 'together': return { ranks: await Promise.all(Array.from({ length: 5 }, async () => (await board.submit(user, 1)).rank)) }
     case 'request': return { answer: await laurel.request(step.method, step.path, step.body, { headers: step.headers }) }
     case 'live':
-      stops.push(board.live({ limit, user, window }, live => say({ event: 'page', ...rows(live) }),
+      stops.push(board.live({ limit, user, window, ranking: step.ranking }, live => say({ event: 'page', ...rows(live) }),
         error => say({ event: 'ended', ...problem(error) }),
         error => step.report && say({ event: 'reconnecting', ...problem(error) })))
       break

@@ -29,7 +29,14 @@ def row(entry: Entry | None) -> str | None:
 
 
 def rows(page: Page | AsyncPage | None) -> Document:
-    return {"entries": list(map(row, page.entries)), "me": row(page.me), "total": page.total} if page else {"entries": None}
+    if not page:
+        return {"entries": None}
+    members = [each.members or 0 for each in page.entries]
+    return {"entries": list(map(row, page.entries)), "me": row(page.me), "total": page.total, "ranking": page.ranking, "members": members}
+
+
+def prize(each: Winner) -> list[object]:
+    return [f"{each.user} {each.ranking} {each.reward} {each.rank} {text(each.scores)}", each.group, each.prize, bool(each.claimed_at)]
 
 
 def winner(each: Winner) -> list[object]:
@@ -87,6 +94,12 @@ def summary(call: str, found: Any) -> Document:
                      each.upgradable] for each in found.places]}
         case "rewards":
             return {"final": found.final, "winners": list(map(winner, found.winners)), "cursor": found.next_cursor}
+        case "winners":
+            return {
+                "summary": [found.season, found.state, found.waiting_for, found.settled_at is not None],
+                "winners": list(map(prize, found.winners)), "cursor": found.next_cursor}
+        case "claim_all":
+            return {"prizes": list(map(prize, found.prizes)), "held": found.held}
         case "claim" | "upgrade":
             return {"winner": winner(found), "replaces": found.replaces and found.replaces.prize}
         case "confirm":
@@ -135,12 +148,12 @@ class Driver:
         board, user = self.laurel.leaderboard(step["board"]), step.get("user")
         scores = json.loads(f"[{step['score']}]")
         details = pick(step, "metadata", "dimensions", "build", "run", "key")
-        ranking = pick(step, "window", "season", "dimension") | {"metadata": True}
+        ranking = pick(step, "window", "season", "ranking", "dimension") | {"metadata": True}
         if "at" in step:
             details["at"] = datetime.fromtimestamp(step["at"] / 1000, UTC)
         if "attachment" in step:
             details["attachment"] = base64.b64decode(step["attachment"])
-        live = pick(step, "limit", "user", "window", "dimension", "standings", "circle")
+        live = pick(step, "limit", "user", "window", "ranking", "dimension", "standings", "circle")
         follow = board.live_friends if "friends" in step else board.live
         live["on_waiting"] = lambda error: say(event="reconnecting", **problem(error)) if "report" in step else None
         match step["call"]:
@@ -161,8 +174,10 @@ class Driver:
                 return self.show(await use(getattr(self.page, step["call"])))
             case "rank":
                 entry = await use(board.rank, user, **ranking)
-                more = entry and {"metadata": entry.metadata, "percentile": entry.percentile, "at": entry.updated_at.timestamp() * 1000}
-                return {"entry": row(entry), **(more | pick(vars(entry), "name", "display", "attachment_bytes") if entry else {})}
+                at = entry and entry.updated_at
+                more = entry and {"metadata": entry.metadata, "percentile": entry.percentile, "at": at and at.timestamp() * 1000}
+                plain = pick(vars(entry), "name", "display", "attachment_bytes", "ranking") if entry else {}
+                return {"entry": row(entry), **(more or {}), **plain}
             case "ranks":
                 found = await use(board.ranks, step["users"], by_rank=step.get("sorted", False), **ranking)
                 return {

@@ -5,11 +5,11 @@ from ._blocking import Laurel, Leaderboard, Page, Queue
 from ._client import AsyncLaurel
 from ._contests import Column, Definition, Group, Groups, Season, Seasons, Standing, Tournament
 from ._errors import FieldError, LaurelError
-from ._friends import ClaimableReward, FriendCode, InboxPage, Overtaking, PlayerCircle, PlayerPage
+from ._friends import ClaimableReward, FriendCode, InboxPage, LostRank, Overtaking, PlayerCircle, PlayerPage
 from ._leaderboard import AsyncLeaderboard, AsyncPage
 from ._levels import LevelPage, ListedLevel
 from ._queue import AsyncQueue, Queued, QueueOptions
-from ._results import ErasedPlace, ErasedPlaces, Placing, SeasonResult, Winner, Winners
+from ._results import ClaimedPrizes, ErasedPlace, ErasedPlaces, Placing, SeasonResult, SeasonWinners, Winner, Winners
 from ._runs import RecordedRun, RunPage, RunState, RunTicket, RunVerdict
 from ._statistics import Bucket, Distance, Mark, ScorePlace, ScoreRange, Tier, Tiers
 from ._store import DirectoryStore, Store
@@ -18,11 +18,11 @@ from ._tokens import player_token
 from ._values import Entry, LevelPlace, Place, Ranks, Score, Update, WindowPlace
 
 __all__ = [
-    "AsyncLaurel", "AsyncLeaderboard", "AsyncPage", "AsyncQueue", "Bucket", "ClaimableReward", "Column", "Definition", "Device",
-    "DirectoryStore", "Distance", "Entry", "EntryChange", "ErasedPlace", "ErasedPlaces", "FieldError", "FriendCode", "Group", "Groups",
-    "InboxPage", "Laurel", "LaurelError", "Leaderboard", "LevelPage", "LevelPlace", "ListedLevel", "Mark", "Overtaking", "Page", "Place",
-    "Placing", "Player", "PlayerCircle", "PlayerPage", "Queue", "QueueOptions", "Queued", "Ranks", "RecordedRun", "RecordedScore",
-    "RunPage", "RunState", "RunTicket", "RunVerdict", "Score", "ScorePage", "ScorePlace", "ScoreRange", "Season", "SeasonResult", "Seasons",
-    "SourceGuest", "Standing", "Store", "StrikeOutcome", "Tier", "Tiers", "Tournament", "TransferCode", "Update", "WindowPlace", "Winner",
-    "Winners", "player_token",
+    "AsyncLaurel", "AsyncLeaderboard", "AsyncPage", "AsyncQueue", "Bucket", "ClaimableReward", "ClaimedPrizes", "Column", "Definition",
+    "Device", "DirectoryStore", "Distance", "Entry", "EntryChange", "ErasedPlace", "ErasedPlaces", "FieldError", "FriendCode", "Group",
+    "Groups", "InboxPage", "Laurel", "LaurelError", "Leaderboard", "LevelPage", "LevelPlace", "ListedLevel", "LostRank", "Mark",
+    "Overtaking", "Page", "Place", "Placing", "Player", "PlayerCircle", "PlayerPage", "Queue", "QueueOptions", "Queued", "Ranks",
+    "RecordedRun", "RecordedScore", "RunPage", "RunState", "RunTicket", "RunVerdict", "Score", "ScorePage", "ScorePlace", "ScoreRange",
+    "Season", "SeasonResult", "SeasonWinners", "Seasons", "SourceGuest", "Standing", "Store", "StrikeOutcome", "Tier", "Tiers",
+    "Tournament", "TransferCode", "Update", "WindowPlace", "Winner", "Winners", "player_token",
 ]

@@ -17,7 +17,18 @@ from ._friends import ClaimableReward, FriendCode, InboxPage, Overtaking, Player
 from ._leaderboard import AsyncLeaderboard, AsyncPage
 from ._levels import LevelPage, LevelQuery, LevelSettings, ListedLevel
 from ._queue import AsyncQueue, QueueOptions
-from ._results import ErasedPlaces, PlaceQuery, RewardScope, SeasonQuery, SeasonResult, Winner, Winners
+from ._results import (
+    ClaimedPrizes,
+    ErasedPlaces,
+    PlaceQuery,
+    RewardScope,
+    SeasonQuery,
+    SeasonResult,
+    SeasonWinners,
+    Winner,
+    WinnerQuery,
+    Winners,
+)
 from ._runs import RecordedRun, RunPage, RunQuery, RunTicket, RunVerdict
 from ._session import OnWaiting, Options
 from ._statistics import Bounds, Bucket, Mark, RangeQuery, ScorePlace, ScoreRange, TierQuery, Tiers
@@ -301,7 +312,7 @@ class Page(Rows):
 
     @classmethod
     def of(cls, page: AsyncPage) -> Self:
-        return cls(page.entries, page.me, page.total, page.season, page.next_reset, page)
+        return cls(page.entries, page.me, page.total, page.season, page.next_reset, page, ranking=page.ranking)
 
     def next(self) -> "Page | None":
         """None after the last page."""
@@ -446,8 +457,16 @@ class Leaderboard:
         """Settles a held result, which allows claims. Needs the admin scope."""
         return wait(self._board.confirm(window=window, season=season))
 
+    def winners(self, window: str, **query: Unpack[WinnerQuery]) -> SeasonWinners:
+        """A page of a season's winners in all rankings."""
+        return wait(self._board.winners(window=window, **query))
+
+    def claim_all(self, user: str, window: str, season: str, *, key: str | None = None) -> ClaimedPrizes:
+        """Claims all of the user's prizes of a season. A retry with the same key, by default a random one, returns them again."""
+        return wait(self._board.claim_all(user, window=window, season=season, key=key))
+
     def rewards(self, window: str, **query: Unpack[SeasonQuery]) -> Winners:
-        """A page of a season's winners."""
+        """A page of a season's winners in one ranking."""
         return wait(self._board.rewards(window=window, **query))
 
     def claim(self, user: str, window: str, season: str, *, key: str | None = None, **scope: Unpack[RewardScope]) -> Winner:

@@ -210,7 +210,8 @@ class AsyncLaurel:
         """Claims a reward from the inbox. Store your own key first, to retry after a crash."""
         level = f"{item.dimension}:{item.value}" if item.dimension else None
         return await self.leaderboard(item.leaderboard).claim(
-            self._account.user_or_own(user), item.window, item.season, key=key, dimension=level, standings=item.standings or None)
+            self._account.user_or_own(user), item.window, item.season, key=key, dimension=level, standings=item.standings or None,
+            ranking=None if level or item.standings else item.ranking_name)
 
     async def export_user(self, user: str | None = None) -> Document:
         """Everything that the project stores about a user, as the server wrote it. Other users need the admin scope."""

@@ -1,6 +1,6 @@
 """Lists of players, circles and the inbox."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Self
 
@@ -42,7 +42,25 @@ class PlayerCircle:
 
 
 @dataclass(frozen=True)
+class LostRank:
+    """One of the rankings in which a rival has passed the player."""
+
+    ranking: str
+    window: str | None
+    season: str | None
+    record: bool
+    rival_rank: int
+    rank: int
+
+    @classmethod
+    def of(cls, row: Document) -> Self:
+        return cls(row["ranking"], row["window"], row["season"], row["record"], row["rival_rank"], row["rank"])
+
+
+@dataclass(frozen=True)
 class Overtaking:
+    """One for each rival and score. Its fields describe the chief of its `rankings`: a lost record, if there is one."""
+
     leaderboard: str
     window: str | None
     season: str | None
@@ -51,19 +69,24 @@ class Overtaking:
     record: bool  # Whether the player was first, and the rival is now.
     rival: Entry
     me: Entry
+    ranking_name: str | None = None  # Such as "track:alps" or "standings". Servers before 0.4.0 send neither this nor `rankings`.
+    rankings: list[LostRank] = field(default_factory=list)
 
     @property
     def ranking(self) -> RankingName:
         ranking: RankingName = {"window": self.window, "season": self.season} if self.window and self.season else {}
+        # Nodes of 0.3.0 refuse `ranking`, so the query has it only where the older spelling can't select the ranking.
         if self.dimension:
             ranking["dimension"] = f"{self.dimension}:{self.value}"
+        elif self.ranking_name and self.ranking_name != "scores":
+            ranking["ranking"] = self.ranking_name
         return ranking
 
     @classmethod
     def of(cls, row: Document) -> Self:
         return cls(
             row["leaderboard"], row["window"], row["season"], row["dimension"], row["value"], row["record"], Entry.of(row["rival"]),
-            Entry.of(row["me"]))
+            Entry.of(row["me"]), row.get("ranking"), list(map(LostRank.of, row.get("rankings", []))))
 
 
 @dataclass(frozen=True)
@@ -77,12 +100,13 @@ class ClaimableReward:
     reward: str
     rank: int
     prize: Document | None
+    ranking_name: str | None = None  # Only for a ranking of clans.
 
     @classmethod
     def of(cls, row: Document) -> Self:
         return cls(
             row["leaderboard"], row["window"], row["season"], row.get("dimension"), row.get("value"), row.get("standings", False),
-            row["reward"], row["rank"], row["prize"])
+            row["reward"], row["rank"], row["prize"], row.get("ranking"))
 
 
 @dataclass(frozen=True)

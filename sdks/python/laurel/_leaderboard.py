@@ -10,7 +10,18 @@ from ._contests import Definition, Group, GroupQuery, Groups, Seasons, Tournamen
 from ._errors import LaurelError
 from ._levels import LevelPage, LevelQuery, LevelSettings, ListedLevel
 from ._live import LiveBoards
-from ._results import ErasedPlaces, PlaceQuery, RewardScope, SeasonQuery, SeasonResult, Winner, Winners
+from ._results import (
+    ClaimedPrizes,
+    ErasedPlaces,
+    PlaceQuery,
+    RewardScope,
+    SeasonQuery,
+    SeasonResult,
+    SeasonWinners,
+    Winner,
+    WinnerQuery,
+    Winners,
+)
 from ._runs import RecordedRun, RunPage, RunQuery, RunTicket, RunVerdict
 from ._session import OnWaiting, Session
 from ._statistics import Bounds, Bucket, Mark, RangeQuery, ScorePlace, ScoreRange, TierQuery, Tiers
@@ -205,8 +216,17 @@ class AsyncLeaderboard:
         """Settles a held result, which allows claims. Needs the admin scope."""
         return SeasonResult.of(await self._session.request("POST", self._path("result/confirm", {"window": window, "season": season})))
 
+    async def winners(self, window: str, **query: Unpack[WinnerQuery]) -> SeasonWinners:
+        """A page of a season's winners in all rankings."""
+        return SeasonWinners.of(await self._read("winners", {**query, "window": window}))
+
+    async def claim_all(self, user: str, window: str, season: str, *, key: str | None = None) -> ClaimedPrizes:
+        """Claims all of the user's prizes of a season. A retry with the same key, by default a random one, returns them again."""
+        path = self._path(f"winners/{segment(user)}/claim", {"window": window, "season": season})
+        return ClaimedPrizes.of(await self._session.request("POST", path, key=key or secrets.token_hex(16)))
+
     async def rewards(self, window: str, **query: Unpack[SeasonQuery]) -> Winners:
-        """A page of a season's winners."""
+        """A page of a season's winners in one ranking."""
         return Winners.of(await self._read("rewards", {**query, "window": window}))
 
     async def claim(self, user: str, window: str, season: str, *, key: str | None = None, **scope: Unpack[RewardScope]) -> Winner:
@@ -259,7 +279,8 @@ class AsyncLeaderboard:
             return self._page(await self._read(route, {**query, "from_rank": None, "cursor": page[way]}), query, route)
 
         me = Entry.of(page["me"]) if page.get("me") else None
-        return AsyncPage([Entry.of(row) for row in page["entries"]], me, page["total"], page["season"], moment(page["next_reset"]), turn)
+        entries = [Entry.of(row) for row in page["entries"]]
+        return AsyncPage(entries, me, page["total"], page["season"], moment(page["next_reset"]), turn, ranking=page.get("ranking"))
 
     async def _read(self, route: str, query: Mapping[str, object]) -> Any:
         return await self._session.request("GET", self._path(route, query))

@@ -32,7 +32,7 @@ class Subscription:
 
     def show(self, data: Document) -> None:
         self.page = self.page | data
-        content: list[object] = [self.page.get(name) for name in ("entries", "me", "total", "season", "season_over")]
+        content: list[object] = [self.page.get(name) for name in ("entries", "me", "total", "ranking", "season", "season_over")]
         if "entries" in self.page and content != self.shown:
             self.shown, self.idle_polls = content, 0
             self.changed.set()

@@ -1,30 +1,37 @@
 """Season results and rewards."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Literal, Self, TypedDict
 
-from ._values import Document, Paging, Profiled, Scored, moment, profile_in, scores
+from ._values import Document, Paging, Profiled, Score, Scored, moment, profile_in, scores
 
 
 class RewardScope(TypedDict, total=False):
     """Where a reward is won. By default in the leaderboard's own ranking."""
 
-    dimension: str | None  # A level, such as "track:alps".
-    standings: bool | None
+    ranking: str | None  # Such as "standings", "clans" or "track:alps".
+    dimension: str | None  # The older spelling of ranking="track:alps". Don't pass both.
+    standings: bool | None  # The older spelling of ranking="standings".
 
 
 class PlaceQuery(Paging, RewardScope):
     pass
 
 
-class SeasonQuery(PlaceQuery, total=False):
+class WinnerQuery(Paging, total=False):
     season: str  # Default "previous".
     user: str  # Returns only this user.
 
 
+class SeasonQuery(WinnerQuery, RewardScope):
+    pass
+
+
 @dataclass(frozen=True)
 class Winner(Profiled):
+    """`winners()` and `claim_all()` give `ranking` and the fields after it, instead of `dimension`, `value` and `standings`."""
+
     user: str
     reward: str
     rank: int
@@ -35,12 +42,17 @@ class Winner(Profiled):
     dimension: str | None = None
     value: str | None = None  # The level on which it was won.
     standings: bool = False
+    ranking: str | None = None  # Such as "standings", "cohort:3" or "track:alps". Every call gives it for clans.
+    league: str | None = None
+    group: str | None = None  # The clan, whose rank and scores these are.
+    scores: list[Score] = field(default_factory=list, hash=False)  # Empty if the player has lost their rank since the claim.
 
     @classmethod
     def of(cls, row: Document) -> Self:
         return cls(
             row["user"], row["reward"], row["rank"], row["prize"], moment(row["claimed_at"]), claim_in(row, "replaces"), row.get("name"),
-            row.get("dimension"), row.get("value"), row.get("standings", False), **profile_in(row))
+            row.get("dimension"), row.get("value"), row.get("standings", False), row.get("ranking"), row.get("league"), row.get("group"),
+            scores(row), **profile_in(row))
 
 
 @dataclass(frozen=True)
@@ -53,6 +65,34 @@ class Winners:
     @classmethod
     def of(cls, page: Document) -> Self:
         return cls(page["season"], page["final"], [Winner.of(row) for row in page["winners"]], page["next"])
+
+
+@dataclass(frozen=True)
+class SeasonWinners:
+    window: str
+    season: str | None
+    state: Literal["running", "ended", "held", "settled"]  # The winners are a preview until it is settled.
+    waiting_for: Literal["late_scores", "verdicts", "reviews", "confirmation"] | None
+    settled_at: datetime | None
+    winners: list[Winner]
+    next_cursor: str | None  # A short page can have one too.
+
+    @classmethod
+    def of(cls, page: Document) -> Self:
+        return cls(
+            page["window"], page["season"], page["state"], page["waiting_for"], moment(page["settled_at"]),
+            [Winner.of(row) for row in page["winners"]], page["next"])
+
+
+@dataclass(frozen=True)
+class ClaimedPrizes:
+    season: str
+    prizes: list[Winner]
+    held: int  # How many more prizes wait for a verdict or a review.
+
+    @classmethod
+    def of(cls, answer: Document) -> Self:
+        return cls(answer["season"], [Winner.of({"user": answer["user"], **row}) for row in answer["prizes"]], answer["held"])
 
 
 @dataclass(frozen=True)

@@ -37,7 +37,8 @@ class RankingName(TypedDict, total=False):
 
     window: str
     season: str  # Such as "2026-W47" or "previous".
-    dimension: str  # Such as "country:NO".
+    ranking: str  # "main", "scores" (the default), "standings", "clans", "cohort", or a dimension's value such as "track:alps".
+    dimension: str  # The older spelling of ranking="track:alps". Don't pass both.
 
 
 class Selection(RankingName, total=False):
@@ -49,7 +50,7 @@ class Ranking(Selection, total=False):
 
 
 class EntryQuery(Ranking, total=False):
-    standings: bool  # The overall table, whose scores are a total and a number of levels.
+    standings: bool  # The older spelling of ranking="standings". Don't pass both.
 
 
 class FriendsQuery(EntryQuery, total=False):
@@ -101,13 +102,15 @@ class Entry(Profiled, Scored):
     display: str | None = None  # Such as "1:23.456", if a column has a format or unit.
     attachment_bytes: int | None = None
     counts: bool | None = None  # In `group()`, whether the entry counts toward the group's score.
+    members: int | None = None  # Only in a ranking of clans, where `user` is the clan's name.
+    ranking: str | None = None  # In `rank()`, as in a page.
 
     @classmethod
     def of(cls, row: Document) -> Self:
         return cls(
             scores(row), row["rank"], row["user"], moment(row["updated_at"]), row.get("metadata"), row.get("total"), row.get("percentile"),
             row.get("relative_rank"), row.get("name"), row.get("display"), row.get("attachment_bytes"), row.get("counts"),
-            **profile_in(row))
+            row.get("members"), row.get("ranking"), **profile_in(row))
 
 
 @dataclass(frozen=True)
@@ -186,6 +189,8 @@ class Rows:
     total: int
     season: str | None
     next_reset: datetime | None
+    ranking: str | None = field(default=None, kw_only=True)
+    """The name that the query's `ranking` stands for, such as "cohort:3" for "main". None without that option, and among friends."""
 
 
 async def call(function: Callable[..., Any], *arguments: object) -> Any:

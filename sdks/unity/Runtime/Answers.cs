@@ -26,6 +26,10 @@ namespace Laurel
         public readonly double? Percentile;
         /// <summary>The rank among friends, or among the users of RanksAsync with sorted.</summary>
         public readonly long? RelativeRank;
+        /// <summary>Only in a ranking of clans, where User is the clan's name.</summary>
+        public readonly long? Members;
+        /// <summary>Only RankAsync gives it, as a page does.</summary>
+        public readonly string Ranking;
 
         internal Entry(object json) : base(json)
         {
@@ -40,6 +44,8 @@ namespace Laurel
             Total = json.Number("total");
             Percentile = json.Get("percentile") as double? ?? json.Number("percentile");
             RelativeRank = json.Number("relative_rank");
+            Members = json.Number("members");
+            Ranking = json.Text("ranking");
         }
     }
 
@@ -119,6 +125,8 @@ namespace Laurel
 
     public sealed class Page
     {
+        /// <summary>What the request's Ranking.Name stands for, such as cohort:3 for main. Null without a name, and among friends.</summary>
+        public readonly string Ranking;
         public readonly IReadOnlyList<Entry> Entries;
         public readonly Entry Me;
         public readonly long Total;
@@ -130,6 +138,7 @@ namespace Laurel
         internal Page(object json, Func<string, CancellationToken, Task<Page>> turn)
         {
             Entries = json.List("entries", entry => new Entry(entry));
+            Ranking = json.Text("ranking");
             Me = json.Get("me") == null ? null : new Entry(json.Get("me"));
             Total = json.Number("total") ?? 0;
             Season = json.Text("season");

@@ -22,7 +22,25 @@ namespace Laurel
         }
     }
 
-    /// <summary>A rival who has passed the player in one ranking.</summary>
+    /// <summary>One of the rankings in which a rival has passed the player.</summary>
+    public sealed class LostRank
+    {
+        public readonly string Ranking, Window, Season;
+        public readonly bool Record;
+        public readonly long RivalRank, Rank;
+
+        internal LostRank(object json)
+        {
+            Ranking = json.Text("ranking");
+            Window = json.Text("window");
+            Season = json.Text("season");
+            Record = json.Flag("record");
+            RivalRank = json.RequiredNumber("rival_rank");
+            Rank = json.RequiredNumber("rank");
+        }
+    }
+
+    /// <summary>One for each rival and score. Its fields describe the chief of its Rankings: a lost record, if there is one.</summary>
     public sealed class Overtaking
     {
         public readonly string Leaderboard;
@@ -36,6 +54,9 @@ namespace Laurel
         public readonly bool Record;
         public readonly Entry Rival;
         public readonly Entry Me;
+        /// <summary>Such as track:alps or standings. Servers before 0.4.0 send neither this nor Rankings.</summary>
+        public readonly string RankingName;
+        public readonly IReadOnlyList<LostRank> Rankings;
 
         internal Overtaking(object json)
         {
@@ -48,6 +69,8 @@ namespace Laurel
             Record = json.Flag("record");
             Rival = new Entry(json.Get("rival"));
             Me = new Entry(json.Get("me"));
+            RankingName = json.Text("ranking");
+            Rankings = json.OptionalList("rankings", each => new LostRank(each));
         }
     }
 
@@ -64,6 +87,8 @@ namespace Laurel
         public readonly string Reward;
         public readonly long Rank;
         public readonly Dictionary<string, object> Prize;
+        /// <summary>Only for a ranking of clans.</summary>
+        public readonly string RankingName;
 
         internal ClaimableReward(object json)
         {
@@ -77,6 +102,7 @@ namespace Laurel
             Reward = json.Text("reward");
             Rank = json.RequiredNumber("rank");
             Prize = json.Get("prize") as Dictionary<string, object>;
+            RankingName = json.Text("ranking");
         }
     }
 

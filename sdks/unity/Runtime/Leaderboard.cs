@@ -30,19 +30,26 @@ namespace Laurel
         public string Window;
         /// <summary>Such as 2026-W47 or previous.</summary>
         public string Season;
-        /// <summary>Such as country:NO.</summary>
+        /// <summary>
+        /// The parameter "ranking": main, scores (the default), standings, clans, cohort, or a dimension's value such as track:alps.
+        /// In the standings, scores are a total and a number of levels.
+        /// </summary>
+        public string Name;
+        /// <summary>The older spelling of Name = "track:alps". Don't set both.</summary>
         public string Dimension;
         /// <summary>Whether entries carry their metadata.</summary>
         public bool Metadata;
         /// <summary>How old the answer may be.</summary>
         public int? MaxAgeMs;
-        /// <summary>The overall table, whose scores are a total and a number of levels.</summary>
+        /// <summary>The older spelling of Name = "standings". Don't set both.</summary>
         public bool Standings;
 
+        // Nodes of 0.3.0 refuse "ranking", so the query has it only where the older spelling can't select the ranking.
         internal static Ranking Of(object item) => new Ranking
         {
             Window = item.Text("window"), Season = item.Text("season"), Standings = item.Flag("standings"),
             Dimension = item.Text("dimension") == null ? null : item.Text("dimension") + ":" + item.Text("value"),
+            Name = item.Text("dimension") != null || item.Flag("standings") || item.Text("ranking") == "scores" ? null : item.Text("ranking"),
         };
     }
 
@@ -157,18 +164,32 @@ namespace Laurel
             CancellationToken cancel = default(CancellationToken)) =>
             ResultAsync(new Ranking { Window = window, Season = season }, user, limit, cursor, cancel);
 
-        /// <summary>The same for a level or the standings. The ranking needs a window.</summary>
+        /// <summary>The same for any ranking, which needs a window.</summary>
         public async Task<SeasonResult> ResultAsync(
             Ranking ranking, string user = null, int limit = 100, string cursor = null, CancellationToken cancel = default(CancellationToken)) =>
             new SeasonResult(await ReadSeasonAsync("result", ranking, user, limit, cursor, cancel));
 
-        /// <summary>A page of a season's winners. With a user, returns only their reward.</summary>
+        /// <summary>A page of a season's winners in all rankings. With a user, returns only their prizes.</summary>
+        public async Task<SeasonWinners> WinnersAsync(
+            string window, string season = "previous", string user = null, int limit = 100, string cursor = null,
+            CancellationToken cancel = default(CancellationToken)) =>
+            new SeasonWinners(await ReadSeasonAsync("winners", new Ranking { Window = window, Season = season }, user, limit, cursor, cancel));
+
+        /// <summary>
+        /// Claims all of the user's prizes of a season, such as 2026-W47. A retry with the same idempotency key returns them again,
+        /// so store your own first to retry after a crash. By default it is a random one.
+        /// </summary>
+        public async Task<ClaimedPrizes> ClaimAllAsync(
+            string user, string window, string season, string key = null, CancellationToken cancel = default(CancellationToken)) =>
+            new ClaimedPrizes(await PayAsync($"winners/{Segment(user)}/claim", new Ranking { Window = window, Season = season }, key, cancel));
+
+        /// <summary>A page of a season's winners in one ranking. With a user, returns only their reward.</summary>
         public Task<WinnerPage> RewardsAsync(
             string window, string season = "previous", string user = null, int limit = 100, string cursor = null,
             CancellationToken cancel = default(CancellationToken)) =>
             RewardsAsync(new Ranking { Window = window, Season = season }, user, limit, cursor, cancel);
 
-        /// <summary>The same for a level or the standings. The ranking needs a window.</summary>
+        /// <summary>The same for any ranking, which needs a window.</summary>
         public async Task<WinnerPage> RewardsAsync(
             Ranking ranking, string user = null, int limit = 100, string cursor = null, CancellationToken cancel = default(CancellationToken)) =>
             new WinnerPage(await ReadSeasonAsync("rewards", ranking, user, limit, cursor, cancel));
@@ -181,12 +202,14 @@ namespace Laurel
             string user, string window, string season, string key = null, CancellationToken cancel = default(CancellationToken)) =>
             ClaimAsync(user, new Ranking { Window = window, Season = season }, key, cancel);
 
-        /// <summary>The same for a level or the standings. The ranking needs a window and a season.</summary>
-        public async Task<Winner> ClaimAsync(string user, Ranking ranking, string key = null, CancellationToken cancel = default(CancellationToken))
+        /// <summary>The same for any ranking, which needs a window and a season.</summary>
+        public async Task<Winner> ClaimAsync(string user, Ranking ranking, string key = null, CancellationToken cancel = default(CancellationToken)) =>
+            new Winner(await PayAsync($"rewards/{Segment(user)}/claim", ranking, key, cancel));
+
+        Task<object> PayAsync(string route, Ranking ranking, string key, CancellationToken cancel)
         {
-            var path = Path($"rewards/{Segment(user)}/claim", Selection(ranking));
             var headers = new Dictionary<string, string> { { "Idempotency-Key", key ?? Request.RandomKey() } };
-            return new Winner(await session.RequestAsync(new Request("POST", path, null, headers), 0, cancel));
+            return session.RequestAsync(new Request("POST", Path(route, Selection(ranking)), null, headers), 0, cancel);
         }
 
         Task<object> ReadSeasonAsync(string route, Ranking ranking, string user, int limit, string cursor, CancellationToken cancel)
@@ -208,8 +231,8 @@ namespace Laurel
 
         // Routes reject parameters that they don't use.
         static string Selection(Ranking ranking) =>
-            Pair("window", ranking?.Window) + Pair("season", ranking?.Season) + Pair("dimension", ranking?.Dimension)
-            + Pair("standings", ranking != null && ranking.Standings ? "true" : null);
+            Pair("window", ranking?.Window) + Pair("season", ranking?.Season) + Pair("ranking", ranking?.Name)
+            + Pair("dimension", ranking?.Dimension) + Pair("standings", ranking != null && ranking.Standings ? "true" : null);
         static string StatisticsQuery(Ranking ranking) => Selection(ranking) + Pair("max_age_ms", ranking?.MaxAgeMs);
         static string Query(Ranking ranking) => StatisticsQuery(ranking) + Pair("metadata", ranking != null && ranking.Metadata ? "true" : null);
 

@@ -185,7 +185,7 @@ namespace Laurel
 
         sealed class Subscription
         {
-            static readonly string[] Content = { "entries", "me", "total", "season", "season_over" };
+            static readonly string[] Content = { "entries", "me", "total", "ranking", "season", "season_over" };
 
             public string Text, Shown;
             public bool IsStreamed, IsRefused;

@@ -69,6 +69,7 @@ namespace Laurel
         }
     }
 
+    /// <summary>WinnersAsync and ClaimAllAsync give Ranking and the fields after it, instead of Dimension, Value and Standings.</summary>
     public sealed class Winner : Profiled
     {
         public readonly string User, Name, Reward;
@@ -78,6 +79,13 @@ namespace Laurel
         /// <summary>The level on which it was won, or null.</summary>
         public readonly string Dimension, Value;
         public readonly bool Standings;
+        /// <summary>Such as standings, cohort:3 or track:alps. Every call gives it for clans.</summary>
+        public readonly string Ranking;
+        public readonly string League;
+        /// <summary>The clan, whose rank and scores these are.</summary>
+        public readonly string Group;
+        /// <summary>Empty if the player has lost their rank since the claim.</summary>
+        public readonly IReadOnlyList<Score> Scores;
 
         internal Winner(object json, string user = null) : base(json)
         {
@@ -90,6 +98,50 @@ namespace Laurel
             Dimension = json.Text("dimension");
             Value = json.Text("value");
             Standings = json.Flag("standings");
+            Ranking = json.Text("ranking");
+            League = json.Text("league");
+            Group = json.Text("group");
+            Scores = json.Scores();
+        }
+    }
+
+    /// <summary>A page of a season's winners in all rankings.</summary>
+    public sealed class SeasonWinners
+    {
+        public readonly string Window, Season;
+        /// <summary>running, ended, held or settled. The winners are a preview until it is settled.</summary>
+        public readonly string State;
+        /// <summary>late_scores, verdicts, reviews, confirmation or null.</summary>
+        public readonly string WaitingFor;
+        public readonly DateTimeOffset? SettledAt;
+        public readonly IReadOnlyList<Winner> Winners;
+        /// <summary>Null on the last page. A short page can have one too.</summary>
+        public readonly string NextCursor;
+
+        internal SeasonWinners(object json)
+        {
+            Window = json.Text("window");
+            Season = json.Text("season");
+            State = json.Text("state");
+            WaitingFor = json.Text("waiting_for");
+            SettledAt = json.Time("settled_at");
+            Winners = json.List("winners", winner => new Winner(winner));
+            NextCursor = json.Text("next");
+        }
+    }
+
+    public sealed class ClaimedPrizes
+    {
+        public readonly string Season;
+        public readonly IReadOnlyList<Winner> Prizes;
+        /// <summary>How many more prizes wait for a verdict or a review.</summary>
+        public readonly long Held;
+
+        internal ClaimedPrizes(object json)
+        {
+            Season = json.Text("season");
+            Prizes = json.List("prizes", prize => new Winner(prize, json.Text("user")));
+            Held = json.RequiredNumber("held");
         }
     }
 

@@ -92,7 +92,7 @@ namespace Laurel
         /// <summary>Null if the player hasn't joined.</summary>
         public readonly DateTimeOffset? JoinedAt;
         public readonly string League;
-        /// <summary>Its ranking has the dimension cohort:N.</summary>
+        /// <summary>Its ranking is named cohort:N.</summary>
         public readonly long? Cohort;
         public readonly long AttemptsUsed;
         /// <summary>Null if attempts are unlimited.</summary>

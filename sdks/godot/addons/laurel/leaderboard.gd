@@ -2,8 +2,11 @@ class_name LaurelLeaderboard
 extends RefCounted
 ## The calls for one leaderboard.
 ##
-## A [code]query[/code] has the route's HTTP parameters, such as "window", "season", "dimension",
-## "standings", "limit" and "metadata". Every [code]user[/code] defaults to the signed-in player.
+## A [code]query[/code] has the route's HTTP parameters, such as "window", "season", "ranking",
+## "limit" and "metadata". Every [code]user[/code] defaults to the signed-in player.
+##
+## A "ranking" is main, scores (the default), standings, clans, cohort, or a dimension's value such
+## as track:alps. "dimension" and "standings" are its older spellings, and can't be combined with it.
 
 const _Wire := preload("internal/wire.gd")
 
@@ -144,7 +147,20 @@ func join(user := "", query := {}) -> LaurelTournament:
 	return response._as(LaurelTournament, "players")
 
 
-## A page of winners, by default of the previous season.
+## A page of the winners in all rankings, by default of the previous season.
+func winners(window: String, query := {}) -> LaurelWinner.SeasonList:
+	var response := await _call("GET", "/winners", query.merged({"window": window}))
+	return response._as(LaurelWinner.SeasonList, "winners")
+
+
+## Claims all of the user's prizes of a season, such as 2026-W47. A retry with the same idempotency
+## key returns them again, so store your own first to retry after a crash.
+func claim_all(window: String, season: String, key := "", user := "") -> LaurelWinner.Claims:
+	var response := await _pay("/winners/{user}/claim", {"window": window, "season": season}, key, user)
+	return response._as(LaurelWinner.Claims, "prizes")
+
+
+## A page of the winners in one ranking, by default of the previous season.
 func rewards(window: String, query := {}) -> LaurelWinner.List:
 	var response := await _call("GET", "/rewards", query.merged({"window": window}))
 	return response._as(LaurelWinner.List, "winners")
@@ -152,12 +168,10 @@ func rewards(window: String, query := {}) -> LaurelWinner.List:
 
 ## Succeeds for one idempotency key, by default a random one. Any other fails with already_claimed,
 ## so store your own first to retry after a crash. The season is an ID such as 2026-W47.
-## The query selects a level with "dimension", or the overall table with "standings".
+## The query can have a "ranking".
 func claim(window: String, season: String, key := "", user := "", query := {}) -> LaurelWinner:
-	var path := _path("/rewards/{user}/claim", query.merged({"window": window, "season": season}))
-	var headers := {"idempotency-key": key if key else _Wire.random_key()}
-	var response := await _client._request_for(user, "POST", path, null, headers)
-	return response._as(LaurelWinner, "reward")
+	var selection := query.merged({"window": window, "season": season})
+	return (await _pay("/rewards/{user}/claim", selection, key, user))._as(LaurelWinner, "reward")
 
 
 ## A season's state and a page of its places. Needs the admin scope.
@@ -230,6 +244,11 @@ func _download(route: String, query: Dictionary, user := "") -> LaurelResponse:
 	elif response.error and response.error.code in ["unknown_user", "attachment_not_found"]:
 		response.error = null
 	return response
+
+
+func _pay(route: String, query: Dictionary, key: String, user: String) -> LaurelResponse:
+	var headers := {"idempotency-key": key if key else _Wire.random_key()}
+	return await _client._request_for(user, "POST", _path(route, query), null, headers)
 
 
 func _post_with_retries(route: String, body: Dictionary) -> LaurelResponse:

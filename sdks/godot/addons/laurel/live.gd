@@ -13,7 +13,7 @@ signal ended(error: LaurelError)
 
 const _Wire := preload("internal/wire.gd")
 const _NEWLINE := 10
-const _CONTENT := ["entries", "me", "total", "season", "season_over"]
+const _CONTENT := ["entries", "me", "total", "ranking", "season", "season_over"]
 
 var is_stopped := false
 

@@ -24,6 +24,10 @@ public struct Entry: Sendable, Hashable {
     public let percentile: Double?
     /// The rank among `friends`, or among the users of `ranks` with `sorted`.
     public let relativeRank: Int?
+    /// Only in a ranking of clans, where `user` is the clan's name.
+    public let members: Int?
+    /// Only `rank` gives it, as a page does.
+    public let ranking: String?
 
     init(_ json: JSON) throws {
         rank = try required(json["rank"].int)
@@ -38,6 +42,8 @@ public struct Entry: Sendable, Hashable {
         total = json["total"].int
         percentile = json["percentile"].number?.double
         relativeRank = json["relative_rank"].int
+        members = json["members"].int
+        ranking = json["ranking"].string
     }
 }
 
@@ -122,6 +128,9 @@ public struct Place: Sendable, Hashable {
 }
 
 public struct Page: Sendable {
+    /// The name that the request's `ranking` stands for, such as `cohort:3` for `main`. Nil without that option, and
+    /// among friends.
+    public let ranking: String?
     public let entries: [Entry]
     public let me: Entry?
     public let total: Int
@@ -132,6 +141,7 @@ public struct Page: Sendable {
 
     init(_ json: JSON, turn: @escaping @Sendable (String?) async throws -> Page?) throws {
         entries = try required(json["entries"].array).map(Entry.init)
+        ranking = json["ranking"].string
         me = json["me"] == .null ? nil : try Entry(json["me"])
         total = try required(json["total"].int)
         season = json["season"].string

@@ -15,7 +15,26 @@ public struct InboxPage: Sendable, Hashable {
     }
 }
 
-/// A rival who has passed the player in one ranking.
+/// One of the rankings in which a rival has passed the player.
+public struct LostRank: Sendable, Hashable {
+    public let ranking: String
+    public let window: String?
+    public let season: String?
+    public let isRecord: Bool
+    public let rivalRank: Int
+    public let rank: Int
+
+    init(_ json: JSON) throws {
+        ranking = try required(json["ranking"].string)
+        window = json["window"].string
+        season = json["season"].string
+        isRecord = json["record"] == true
+        rivalRank = try required(json["rival_rank"].int)
+        rank = try required(json["rank"].int)
+    }
+}
+
+/// One for each rival and score. Its properties describe the chief of its `rankings`: a lost record, if there is one.
 public struct Overtaking: Sendable, Hashable {
     public let leaderboard: String
     public let window: String?
@@ -27,7 +46,10 @@ public struct Overtaking: Sendable, Hashable {
     public let isRecord: Bool
     public let rival: Entry
     public let me: Entry
-    public var ranking: Ranking { Ranking(window: window, season: season, dimension: level(dimension, value)) }
+    /// Such as `track:alps` or `standings`. Servers before 0.4.0 send neither this nor `rankings`.
+    public let rankingName: String?
+    public let rankings: [LostRank]
+    public var ranking: Ranking { itemRanking(window, season, rankingName, dimension, value) }
 
     init(_ json: JSON) throws {
         leaderboard = try required(json["leaderboard"].string)
@@ -38,6 +60,8 @@ public struct Overtaking: Sendable, Hashable {
         isRecord = json["record"] == true
         rival = try Entry(json["rival"])
         me = try Entry(json["me"])
+        rankingName = json["ranking"].string
+        rankings = try (json["rankings"].array ?? []).map(LostRank.init)
     }
 }
 
@@ -52,9 +76,11 @@ public struct ClaimableReward: Sendable, Hashable {
     public let reward: String
     public let rank: Int
     public let prize: JSON
+    /// Only for a ranking of clans.
+    public let rankingName: String?
     public var ranking: Ranking {
         if isStandings { return .standings(window: window, season: season) }
-        return Ranking(window: window, season: season, dimension: level(dimension, value))
+        return itemRanking(window, season, rankingName, dimension, value)
     }
 
     init(_ json: JSON) throws {
@@ -67,6 +93,7 @@ public struct ClaimableReward: Sendable, Hashable {
         reward = try required(json["reward"].string)
         rank = try required(json["rank"].int)
         prize = json["prize"]
+        rankingName = json["ranking"].string
     }
 }
 
@@ -97,4 +124,10 @@ extension Laurel {
     }
 }
 
-private func level(_ dimension: String?, _ value: String?) -> String? { dimension.map { "\($0):\(value ?? "")" } }
+/// Nodes of 0.3.0 refuse `ranking`, so the query has it only where the older spelling can't select the ranking.
+private func itemRanking(_ window: String?, _ season: String?, _ name: String?, _ dimension: String?, _ value: String?)
+    -> Ranking
+{
+    if let dimension { return Ranking(window: window, season: season, dimension: "\(dimension):\(value ?? "")") }
+    return Ranking(window: window, season: season, ranking: name == "scores" ? nil : name)
+}

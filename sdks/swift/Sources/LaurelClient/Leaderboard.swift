@@ -6,20 +6,22 @@ public struct Ranking: Sendable {
 
     /// - Parameters:
     ///   - season: such as `2026-W47` or `previous`
-    ///   - dimension: such as `country:NO`
+    ///   - ranking: `main`, `scores` (the default), `standings`, `clans`, `cohort`, or a dimension's value such as
+    ///     `track:alps`. In the standings, scores are a total and a number of levels.
+    ///   - dimension: the older spelling of `ranking: "track:alps"`. Don't pass both.
     ///   - metadata: whether entries carry their metadata
     ///   - maxAge: how old the answer may be
     public init(
-        window: String? = nil, season: String? = nil, dimension: String? = nil, metadata: Bool = false,
-        maxAge: Duration? = nil
+        window: String? = nil, season: String? = nil, ranking: String? = nil, dimension: String? = nil,
+        metadata: Bool = false, maxAge: Duration? = nil
     ) {
         query = [
-            ("window", window), ("season", season), ("dimension", dimension), ("metadata", metadata ? "true" : nil),
-            ("max_age_ms", maxAge.map { "\(Int64($0 / .milliseconds(1)))" }),
+            ("window", window), ("season", season), ("ranking", ranking), ("dimension", dimension),
+            ("metadata", metadata ? "true" : nil), ("max_age_ms", maxAge.map { "\(Int64($0 / .milliseconds(1)))" }),
         ]
     }
 
-    /// The overall table, whose scores are a total and a number of levels.
+    /// The older spelling of `Ranking(ranking: "standings")`.
     public static func standings(window: String? = nil, season: String? = nil, maxAge: Duration? = nil) -> Self {
         var ranking = Self(window: window, season: season, maxAge: maxAge)
         ranking.query.append(("standings", "true"))

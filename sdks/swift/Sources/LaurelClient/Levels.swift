@@ -47,6 +47,7 @@ extension Leaderboard {
         in ranking: Ranking = Ranking()
     ) async throws -> LevelPage {
         let query: Query = [("user", user), ("prefix", prefix), ("by", by), ("limit", "\(limit)"), ("cursor", cursor)]
-        return try await LevelPage(read("levels", ranking.query(without: "dimension", "standings") + query))
+        let season = ranking.query(without: "ranking", "dimension", "standings")
+        return try await LevelPage(read("levels", season + query))
     }
 }

@@ -129,7 +129,7 @@ private final class Subscription {
 
     func show(_ data: JSON) {
         page.merge(data.object ?? [:]) { $1 }
-        let content = ["entries", "me", "total", "season", "season_over"].map { page[$0] ?? .null }
+        let content = ["entries", "me", "total", "ranking", "season", "season_over"].map { page[$0] ?? .null }
         guard page["entries"] != nil, content != shown else { return }
         (shown, idlePolls) = (content, 0)
         output.yield(.object(page))

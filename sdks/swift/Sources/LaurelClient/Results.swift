@@ -76,6 +76,7 @@ public struct Placing: Sendable, Hashable {
     }
 }
 
+/// `winners` and `claimAll` give `ranking` and the properties after it, instead of `dimension`, `value` and `isStandings`.
 public struct Winner: Sendable, Hashable {
     public let user: String
     public let name: String?
@@ -92,6 +93,13 @@ public struct Winner: Sendable, Hashable {
     /// The level on which it was won.
     public let value: String?
     public let isStandings: Bool
+    /// Such as `standings`, `cohort:3` or `track:alps`. Every call gives it for clans.
+    public let ranking: String?
+    public let league: String?
+    /// The clan, whose rank and scores these are.
+    public let group: String?
+    /// Empty if the player has lost their rank since the claim.
+    public let scores: [Score]
 
     init(_ json: JSON, user: String? = nil) throws {
         self.user = try required(user ?? json["user"].string)
@@ -104,6 +112,10 @@ public struct Winner: Sendable, Hashable {
         dimension = json["dimension"].string
         value = json["value"].string
         isStandings = json["standings"] == true
+        ranking = json["ranking"].string
+        league = json["league"].string
+        group = json["group"].string
+        scores = json.scores() ?? []
     }
 }
 
@@ -123,7 +135,68 @@ public struct Winners: Sendable, Hashable {
     }
 }
 
+/// A page of a season's winners in all rankings.
+public struct SeasonWinners: Sendable, Hashable {
+    public enum State: String, Sendable {
+        case running, ended, held, settled
+    }
+
+    public let window: String
+    public let season: String?
+    /// The winners are a preview until it is `settled`.
+    public let state: State
+    /// `late_scores`, `verdicts`, `reviews` or `confirmation`.
+    public let waitingFor: String?
+    public let settledAt: Date?
+    public let winners: [Winner]
+    /// Nil on the last page. A short page can have one too.
+    public let nextCursor: String?
+
+    init(_ json: JSON) throws {
+        window = try required(json["window"].string)
+        season = json["season"].string
+        state = try required(json["state"].string.flatMap(State.init))
+        waitingFor = json["waiting_for"].string
+        settledAt = json["settled_at"].date
+        winners = try json["winners"].list { try Winner($0) }
+        nextCursor = json["next"].string
+    }
+}
+
+public struct ClaimedPrizes: Sendable, Hashable {
+    public let season: String
+    public let prizes: [Winner]
+    /// How many more prizes wait for a verdict or a review.
+    public let held: Int
+
+    init(_ json: JSON) throws {
+        season = try required(json["season"].string)
+        prizes = try json["prizes"].list { try Winner($0, user: json["user"].string) }
+        held = try required(json["held"].int)
+    }
+}
+
 extension Leaderboard {
+    /// A page of a season's winners in all rankings. With `user`, returns only their prizes.
+    public func winners(
+        window: String, season: String = "previous", user: String? = nil, limit: Int = 100, cursor: String? = nil
+    ) async throws -> SeasonWinners {
+        let query = seasonQuery(Ranking(window: window, season: season), user, limit, cursor)
+        return try await SeasonWinners(read("winners", query))
+    }
+
+    /// Claims all of the user's prizes of a season. A retry with the same key returns them again.
+    ///
+    /// - Parameters:
+    ///   - season: an ID such as `2026-W47`, not `previous`
+    ///   - key: by default a random one. Store your own first, so that you can retry after a crash.
+    public func claimAll(user: String, window: String, season: String, key: String? = nil) async throws -> ClaimedPrizes
+    {
+        let path = path("winners/\(segment(user))/claim", [("window", window), ("season", season)])
+        let request = Request("POST", path, headers: ["idempotency-key": key ?? randomKey()])
+        return try await ClaimedPrizes(session.request(request))
+    }
+
     /// Needs the `admin` scope. With `user`, returns only their place.
     public func result(
         window: String, season: String = "previous", user: String? = nil, limit: Int = 100, cursor: String? = nil
@@ -131,21 +204,21 @@ extension Leaderboard {
         try await result(in: Ranking(window: window, season: season), user: user, limit: limit, cursor: cursor)
     }
 
-    /// The same for a level or the standings. The ranking needs a window.
+    /// The same for any ranking, which needs a window.
     public func result(
         in ranking: Ranking, user: String? = nil, limit: Int = 100, cursor: String? = nil
     ) async throws -> SeasonResult {
         try await SeasonResult(read("result", seasonQuery(ranking, user, limit, cursor)))
     }
 
-    /// A page of a season's winners. With `user`, returns only their reward.
+    /// A page of a season's winners in one ranking. With `user`, returns only their reward.
     public func rewards(
         window: String, season: String = "previous", user: String? = nil, limit: Int = 100, cursor: String? = nil
     ) async throws -> Winners {
         try await rewards(in: Ranking(window: window, season: season), user: user, limit: limit, cursor: cursor)
     }
 
-    /// The same for a level or the standings. The ranking needs a window.
+    /// The same for any ranking, which needs a window.
     public func rewards(
         in ranking: Ranking, user: String? = nil, limit: Int = 100, cursor: String? = nil
     ) async throws -> Winners {
@@ -161,7 +234,7 @@ extension Leaderboard {
         try await claim(user: user, in: Ranking(window: window, season: season), key: key)
     }
 
-    /// The same for a level or the standings. The ranking needs a window and a season.
+    /// The same for any ranking, which needs a window and a season.
     public func claim(user: String, in ranking: Ranking, key: String? = nil) async throws -> Winner {
         let path = path("rewards/\(segment(user))/claim", ranking.selection)
         let request = Request("POST", path, headers: ["idempotency-key": key ?? randomKey()])

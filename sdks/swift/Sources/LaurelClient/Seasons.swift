@@ -78,7 +78,7 @@ public struct TournamentSeat: Sendable, Hashable {
     /// Nil if the player hasn't joined.
     public let joinedAt: Date?
     public let league: String?
-    /// Its ranking has the dimension cohort:N.
+    /// Its ranking is named `cohort:N`.
     public let cohort: Int?
     public let attemptsUsed: Int
     /// Nil if attempts are unlimited.

@@ -23,6 +23,10 @@ var total: int
 var percentile: float
 ## The rank among friends, or among the users of [method LaurelLeaderboard.ranks], with "sorted".
 var relative_rank: int
+## Only in a ranking of clans, where the user is the clan's name.
+var members: int
+## Only from [method LaurelLeaderboard.rank], as in a page.
+var ranking: String
 
 
 class List:

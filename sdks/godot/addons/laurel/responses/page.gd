@@ -2,6 +2,9 @@ class_name LaurelPage
 extends LaurelResponse
 ## A page of a ranking.
 
+## The name that the query's "ranking" stands for, such as cohort:3 for main. Empty without that
+## option, and among friends.
+var ranking: String
 var entries: Array[LaurelEntry]
 ## Null unless the requested user has an entry.
 var me: LaurelEntry

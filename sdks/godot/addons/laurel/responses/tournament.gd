@@ -18,7 +18,7 @@ class Seat:
 	## 0 if the player hasn't joined.
 	var joined_at: float
 	var league: String
-	## Its ranking has the dimension cohort:N. 0 without a cohort.
+	## Its ranking is named cohort:N. 0 without a cohort.
 	var cohort: int
 	var attempts_used: int
 	## -1 if attempts are unlimited.

@@ -5,6 +5,7 @@ import json
 import re
 import threading
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
+from urllib.parse import quote
 
 from cups import CUP
 from pages import flaws, launch
@@ -161,6 +162,60 @@ class Game(Reader):
         self.assertEqual((page.get_by_role("tab").count(), flaws(page)), (0, []))
         board.evaluate("board => board.setAttribute('leaderboard', 'typo')")
         page.get_by_text("Leaderboard unavailable.").wait_for()
+
+    def open_guide(self, attributes: str = "") -> Page:
+        (html,) = self.blocks("docs/build/board-element.md", "html")
+        return self.open(html.replace('rows="5"', attributes).replace("</script>", "window.laurel = laurel</script>"))
+
+    def test_a_board_shows_clans_with_the_player_s_own_and_players_among_friends(self) -> None:
+        self.create("harbour", {"dimensions": ["clan"], "groups": [{"dimension": "clan"}]})
+        page = self.open_guide('rows="1"')
+        page.get_by_text("No scores yet.").wait_for()
+        me = page.evaluate("laurel.setName('Kai')")["user"]
+        for user, clan, score in [("ann", "<b>Owls", 5), ("bob", "<b>Owls", 4), (me, "Foxes", 7)]:
+            self.ask("PUT", f"/v1/leaderboards/harbour/memberships/{user}?group={quote(clan)}")
+            self.submit("harbour", user, score)
+        self.shows(page, "1 <b>Owls 2 members 9", "2 Foxes your clan 1 member 7")
+        self.assertIn("Foxes", page.locator("tr[aria-current]").inner_text())
+        self.assertEqual((page.locator("thead th").all_text_contents()[1], flaws(page)), ("Clan", []))
+        page.get_by_role("tab", name="Friends").click()
+        self.shows(page, "1 Kai you 7")
+        page.locator("laurel-board").evaluate("board => { board.setAttribute('ranking', 'clan:<b>Owls'); board.removeAttribute('tab') }")
+        self.shows(page, "1 ann 5")
+
+    def test_a_board_follows_the_player_into_their_cohort(self) -> None:
+        self.create("harbour", {"windows": [{"name": "weekly", "every": "week"}], "tournament": {"cohort_size": 5}})
+        for number in range(1, 7):
+            self.submit("harbour", f"rival{number}", 100 - number)
+        page = self.open_guide('rows="1" window="weekly"')
+        self.shows(page, "1 rival1 99")
+        self.submit("harbour", page.evaluate("laurel.setName('Kai')")["user"], 1)
+        self.shows(page, "1 rival6 94", "2 Kai you 1")
+
+    def test_a_board_without_a_main_ranking_shows_the_first_level_that_is_not_retired(self) -> None:
+        self.create("harbour", CUP | {"standings": None})
+        for seconds, track in enumerate(["alps", "bay", "coast"], 61):
+            self.lap("ann", track, seconds)
+        self.ask("PUT", "/v1/leaderboards/harbour/levels/alps", {"retired": True})
+        page = self.open_guide('ranking="main"')
+        self.shows(page, "1 ann 1:02.000")
+        self.assertEqual(page.get_by_role("combobox").input_value(), "track:bay")
+        page.get_by_role("combobox").select_option(label="Any track")
+        self.shows(page, "1 ann 1:01.000")
+        self.assertEqual(page.locator("laurel-board").get_attribute("ranking"), "scores")
+
+    def test_a_board_shows_the_standings_of_a_server_that_does_not_know_rankings(self) -> None:
+        self.fill()
+        page = self.open_guide('rows="1"')
+        # The node refuses the renamed parameter, as one of 0.3.0 refuses `ranking`.
+        page.add_init_script("const send = fetch; window.fetch = (url, init) => send(url.replace('ranking=', 'unknown='), init)")
+        self.proxy.otherwise = lambda seen: "drop" if "ranking%3D" in seen.path else "pass"
+        page.reload()
+        self.shows(page, "1 <b>Mona <i> · NO 2:13.000 2 levels")
+        self.assertIn(400, [seen.status for seen in self.proxy.seen if "unknown=main" in seen.path])
+        page.get_by_role("combobox").select_option(label="Any track")
+        self.shows(page, "1 ann 1:01.000")
+        self.assertEqual(page.locator("laurel-board").get_attribute("level"), "any")
 
     def test_a_board_that_starts_offline_recovers_and_finds_one_of_many_levels(self) -> None:
         self.fill()

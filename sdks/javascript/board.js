@@ -6,7 +6,10 @@
 /** @typedef {import('./social.js').Entry} Entry */
 
 const TABS = { top: 'Top', around: 'Around me', friends: 'Friends' }
-const ATTRIBUTES = ['leaderboard', 'level', 'tab', 'window', 'season', 'rows', 'circle', 'user']
+const ATTRIBUTES = ['leaderboard', 'ranking', 'level', 'tab', 'window', 'season', 'rows', 'circle', 'user']
+// The attribute `level` has its own words for two rankings.
+/** @type {Record<string, string>} */
+const LEVEL_WORDS = { standings: 'overall', scores: 'any' }
 const LEVELS_MAX = 200
 const STYLE = `
 :host { --field: var(--laurel-field, #0f3d2e); --text: var(--laurel-text, #f4f8f4); --accent: var(--laurel-accent, #ece45f);
@@ -64,8 +67,8 @@ class View {
   #picker = make('select', { 'aria-label': 'Level', part: 'picker', hidden: '' })
   #prefix = make('input', { 'aria-label': 'List levels by ID', placeholder: 'List levels by ID', part: 'picker', hidden: '' })
   #rows = make('tbody')
-  #table = make('table', { hidden: '' },
-    make('thead', {}, make('tr', {}, ...['Place', 'Player', 'Score'].map(text => make('th', { scope: 'col' }, text)))), this.#rows)
+  #headings = ['Place', 'Player', 'Score'].map(text => make('th', { scope: 'col' }, text))
+  #table = make('table', { hidden: '' }, make('thead', {}, make('tr', {}, ...this.#headings)), this.#rows)
   #status = make('p', { role: 'status' })
   #runs = make('div', { class: 'runs', part: 'runs', 'aria-live': 'polite' })
   #panel = make('div', { id: 'panel' }, this.#table, this.#status, this.#runs)
@@ -75,6 +78,8 @@ class View {
   // The leaderboard and prefix that the picker lists.
   #listed = ''
   #isVerified = false
+  // Replaces the main ranking where there is none, and among friends, whom clans and cohorts don't rank.
+  #fallback = ''
 
   /** @param {Element} element @param {ShadowRoot} root @param {Client} laurel */
   constructor(element, root, laurel) {
@@ -85,7 +90,11 @@ class View {
     sheet.replaceSync(STYLE)
     Object.assign(root, { adoptedStyleSheets: [sheet] })
     root.append(make('div', { class: 'controls' }, this.#tabList, this.#picker, this.#prefix), this.#panel)
-    this.#picker.onchange = () => this.#choose('level', this.#picker.value)
+    this.#picker.onchange = () => {
+      const { value } = this.#picker
+      if (element.getAttribute('ranking')) this.#choose('ranking', value)
+      else this.#choose('level', LEVEL_WORDS[value] ?? value)
+    }
     this.#prefix.onchange = () => this.#update()
     this.#tabs.forEach((tab, index) => {
       tab.onclick = () => this.#choose('tab', tab.id)
@@ -142,15 +151,28 @@ class View {
       setTimeout(() => signal.aborted || this.#update(failures + 1), ms)
       return
     }
-    const level = this.#selectLevel(given.level)
     const limit = Math.min(Math.max(parseInt(given.rows ?? '') || 10, 1), 100)
-    const ranking = level === 'overall' ? { standings: true } : level === 'any' ? {} : { dimension: level }
     const players = tab === 'around' ? { radius: limit >> 1 } : tab === 'top' ? { limit } : circle ? { limit, circle } : { limit, friends: true }
-    const noteOwnEntry = user && this.#isVerified && !season ? this.#watchRuns(board, user, ranking.dimension, signal) : undefined
-    signal.onabort = board.live({ window, season, user, ...ranking, ...players }, page => {
-      this.#draw(page, tab, level === 'overall')
-      noteOwnEntry?.(page.me)
-    }, error => this.#fail(error), () => this.#say('Reconnecting…'))
+    /** @param {string} name */
+    const watch = name => {
+      /** @type {((me: Entry | null) => void) | undefined} */
+      let noteOwnEntry
+      let shown = name
+      this.#select(name === 'main' ? this.#fallback : name)
+      signal.onabort = board.live({ window, season, user, ...selection(name), ...players }, page => {
+        if (page.ranking && page.ranking !== shown) this.#select(shown = page.ranking)
+        this.#draw(page, tab, shown)
+        const level = /^(?!cohort:).*:/.test(shown) ? shown : undefined
+        if (user && this.#isVerified && !season) (noteOwnEntry ??= this.#watchRuns(board, user, level, signal))(page.me)
+      }, (/** @type {any} */ error) => {
+        // A server before 0.4.0 doesn't know the parameter.
+        if (name === 'main' && error.code === 'unknown_parameter') watch(this.#fallback === 'standings' ? 'standings' : 'scores')
+        else if (name === 'main' && error.code === 'invalid_parameter') watch(this.#fallback)
+        else this.#fail(error)
+      }, () => this.#say('Reconnecting…'))
+    }
+    const wanted = given.ranking ?? Object.keys(LEVEL_WORDS).find(name => LEVEL_WORDS[name] === given.level) ?? given.level ?? 'main'
+    watch(tab === 'friends' && /^(main|clans[^:]*)$/.test(wanted) ? this.#fallback : wanted)
   }
 
   // Returns a function for the player's entry on each page. A changed entry suggests a verdict, so it reads the runs again.
@@ -188,7 +210,7 @@ class View {
     const prefix = this.#prefix.value.trim() || undefined
     const listed = JSON.stringify([board.id, prefix])
     if (listed === this.#listed) return
-    const { title, dimensions = [], standings, runs } = await board.describe({ signal })
+    const { title, dimensions = [], standings, mainRanking = '', runs } = await board.describe({ signal })
     const pages = await Promise.all(dimensions.filter(each => each.of === 'run')
       .map(each => board.levels({ by: each.name, prefix, limit: LEVELS_MAX, user: undefined, signal })))
     signal.throwIfAborted()
@@ -196,8 +218,9 @@ class View {
       const own = levels.filter(level => !level.retired).map(level => new Option(level.title ?? level.value, `${by}:${level.value}`))
       return pages.length > 1 ? make('optgroup', { label: by }, ...own) : own
     })
-    this.#picker.replaceChildren(new Option(`Any ${pages.length === 1 ? pages[0].by : 'level'}`, 'any'), ...options)
-    if (standings) this.#picker.prepend(new Option('Overall standings', 'overall'))
+    this.#picker.replaceChildren(new Option(`Any ${pages.length === 1 ? pages[0].by : 'level'}`, 'scores'), ...options)
+    if (standings) this.#picker.prepend(new Option('Overall standings', 'standings'))
+    this.#fallback = /^scores$|:/.test(mainRanking) ? mainRanking : standings ? 'standings' : this.#picker.options[1]?.value ?? 'scores'
     this.#picker.hidden = !pages.length
     // Once shown, it stays, because it may have the focus.
     this.#prefix.hidden = !pages.some(page => page.nextCursor || !this.#prefix.hidden)
@@ -206,17 +229,19 @@ class View {
     this.#isVerified = !!runs?.verify
   }
 
-  #selectLevel(level = this.#picker.options[0].value) {
-    this.#picker.value = level
-    // A new or retired level isn't listed.
-    if (!this.#picker.value) this.#picker.append(new Option(level.replace(/^[^:]*:/, ''), level, true, true))
-    return level
+  /** @param {string} name */
+  #select(name) {
+    this.#picker.value = name
+    // Clans, cohorts, and new or retired levels aren't listed.
+    const label = name.replace(/^cohort:?/, 'Cohort ').replace(/^clans[^:]*$/, 'Clans').replace(/^[^:]*:/, '')
+    if (!this.#picker.value) this.#picker.append(new Option(label, name, true, true))
   }
 
-  /** @param {import('./social.js').Page} page @param {string} tab @param {boolean} isOverall */
-  #draw({ entries, me, total }, tab, isOverall) {
+  /** @param {import('./social.js').Page} page @param {string} tab @param {string} ranking */
+  #draw({ entries, me, total }, tab, ranking) {
+    this.#headings[1].textContent = /^clans[^:]*$/.test(ranking) ? 'Clan' : 'Player'
     const shown = !me || entries.some(entry => entry.user === me.user) ? entries : [...entries, me]
-    this.#rows.replaceChildren(...shown.map(entry => row(entry, entry.user === me?.user, isOverall)))
+    this.#rows.replaceChildren(...shown.map(entry => row(entry, entry.user === me?.user, ranking === 'standings')))
     this.#table.hidden = !shown.length
     this.#panel.style.minHeight = ''
     if (tab === 'friends' && total <= (me ? 1 : 0)) this.#say('No friends have a score here yet.')
@@ -237,14 +262,21 @@ class View {
   }
 }
 
+// Prefers the older spelling, which servers before 0.4.0 understand too.
+/** @param {string} ranking */
+function selection(ranking) {
+  return ranking === 'scores' ? {} : ranking === 'standings' ? { standings: true } : ranking.includes(':') ? { dimension: ranking } : { ranking }
+}
+
 /** @param {Entry} entry @param {boolean} isOwn @param {boolean} isOverall */
-function row({ user, name, tag, country, rank, relativeRank = rank, scores, display }, isOwn, isOverall) {
+function row({ user, name, tag, country, members, rank, relativeRank = rank, scores, display }, isOwn, isOverall) {
   const score = display ?? scores.map(number).join(' · ')
-  const total = () => [score.split(' · ')[0], make('small', {}, `${number(scores[1])} ${scores[1] === 1 ? 'level' : 'levels'}`)]
+  const total = () => [score.split(' · ')[0], make('small', {}, count(scores[1], 'level'))]
+  const details = [tag, country, members && count(members, 'member')].filter(Boolean).join(' · ')
   return make('tr', { 'aria-current': isOwn ? 'true' : undefined },
     make('td', {}, make('span', { class: `m${relativeRank}` }, number(relativeRank))),
     make('th', { scope: 'row' }, make('div', {}, make('bdi', {}, name ?? user.replace(/^_guest:(.{0,8}).*/, 'Guest $1')),
-      make('small', {}, isOwn ? make('b', {}, 'you ') : '', make('bdi', {}, [tag, country].filter(Boolean).join(' · '))))),
+      make('small', {}, isOwn ? make('b', {}, members ? 'your clan ' : 'you ') : '', make('bdi', {}, details)))),
     make('td', {}, ...(isOverall ? total() : [score])))
 }
 
@@ -283,5 +315,7 @@ function setAttributes(element, attributes) {
   }
 }
 
+/** @param {number | bigint} value @param {string} noun */
+const count = (value, noun) => `${number(value)} ${noun}${value === 1 ? '' : 's'}`
 /** @param {number | bigint} value */
 const number = value => value.toLocaleString('en', Number.isInteger(Number(value)) ? {} : { maximumSignificantDigits: 12 })

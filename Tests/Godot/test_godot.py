@@ -12,8 +12,9 @@ from unittest import mock
 
 import rules
 import sdk_driver
+from cups import CUP
 from languages import WORK, package
-from laureld import PROGRAMS, REPOSITORY
+from laureld import PROGRAMS, REPOSITORY, Document
 from processes import Child, run
 from proxy import Proxy
 from sdk_driver import Driver
@@ -171,6 +172,41 @@ class Guide(Stage):
             self.ask("POST", f"/v1/leaderboards/harbour/runs/{waiting['id']}/verdict", {"verdict": "reject", "reason": "[b]No video."})
             game.line("was rejected. [b]No video.")
             game.end()
+
+    def test_the_scene_shows_clans_with_the_player_s_own_and_players_among_friends(self) -> None:
+        self.create("harbour", {"title": "War", "dimensions": ["clan"], "groups": [{"dimension": "clan"}]})
+        with self.play("player.gd", self.proxy.url) as game:
+            game.line("Click Run")
+            game.send('["user"]')
+            for user, clan, score in [("ann", "Owls", 5), ("bob", "Owls", 4), (game.line("user ").split()[1], "Foxes", 7)]:
+                self.ask("PUT", f"/v1/leaderboards/harbour/memberships/{user}?group={clan}")
+                self.submit("harbour", user, score)
+            game.line("2 clans | War | 1 Owls 9 2 members | *2 Foxes 7 1 member")
+            game.send('["ranking", "clan:Owls"]')
+            game.line("2 players | War | 1 ann 5 | 2 bob 4")
+            game.send('["ranking", ""]')
+            game.send('["tab", 2]')
+            game.line("War | *1 Guest")
+
+    def test_the_scene_falls_back_without_a_main_ranking_and_on_an_older_server(self) -> None:
+        def fill(definition: Document) -> None:
+            self.create("harbour", definition)
+            for seconds, track in enumerate(["alps", "bay", "coast"], 1):
+                lap = {"leaderboard": "harbour", "user": "ann", "score": seconds * 1000, "dimensions": {"track": track}}
+                self.assertIn("rank", self.ask("POST", "/v1/scores/update", lap))
+
+        fill(CUP | {"standings": None})
+        self.ask("PUT", "/v1/leaderboards/harbour/levels/alps", {"retired": True})
+        with self.play("player.gd", self.proxy.url) as game:
+            game.line("Click Run")
+            game.send('["ranking", ""]')
+            game.line("1 ann 0:02.000 | All levels, bay, coast")
+            game.send('["picked"]')
+            self.assertEqual(game.line("picked").strip(), "picked bay track:bay")
+        fill(CUP)
+        self.proxy.otherwise = lambda seen: "400:unknown_parameter" if "ranking" in seen.path else "pass"
+        with self.play("player.gd", self.proxy.url) as game:
+            game.line("1 ann 0:06.000 3 levels")
 
     def test_the_scene_has_levels_the_overall_table_and_tabs(self) -> None:
         def lap(user: str, track: str, seconds: int) -> None:

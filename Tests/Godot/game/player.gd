@@ -46,5 +46,10 @@ func act(action: Array) -> void:
 		"level":
 			board._level_picker.select(action[1])
 			board._level_picker.item_selected.emit(action[1])
+		"ranking":
+			board.ranking_name = action[1]
+			board.refresh()
+		"picked":
+			print("picked ", board._level_picker.text, " ", board.ranking().get("dimension"))
 		"user":
 			print("user ", board.client.user)

@@ -2727,7 +2727,7 @@ components:
         season: {type: [string, "null"], description: Null if the window has no such season.}
         state: {enum: [running, ended, held, settled], description: Prizes can be claimed once it is `settled`.}
         waiting_for: {enum: [late_scores, verdicts, reviews, confirmation, null], description: Why a season that has ended isn't settled.}
-        settled_at: {type: [string, "null"], format: date-time}
+        settled_at: {type: [string, "null"], format: date-time, description: "Null until it has settled, and for a season without rewards, leagues, a hold or `close_after_duration`."}
         winners: {type: array, items: {$ref: "#/components/schemas/SeasonWinner"}}
         next: {type: [string, "null"]}
         position: {$ref: "#/components/schemas/Position"}

@@ -14,7 +14,7 @@ from described.description import OPERATIONS, Operation
 from described.requests import Manner, Requests
 from described.values import Values
 from described.world import World
-from http_messages import Answer
+from http_messages import Answer, Request
 from laureld import Document
 from stage import Stage
 
@@ -41,6 +41,28 @@ class Description(Stage):
         self.assertEqual(len(self.found), 0, "".join(f"\n\n{gap}\n{example}" for gap, example in self.found.items()))
         self.assertEqual(set(OPERATIONS) - self.succeeded, set(), "These never succeeded.")
         self.assertNotIn("code", self.ask("GET", "/readyz"))
+
+    def test_named_rankings_and_whole_results_are_described(self) -> None:
+        """Random requests seldom name a ranking that their leaderboard has, or a season with winners."""
+        def fitting(name: str, target: str) -> Document:
+            operation, headers = OPERATIONS[name], {"Authorization": f"Bearer {self.key}", "Idempotency-Key": "all"}
+            answer = Request(operation.method, f"/v1/{target}", headers, None).send(self.port)
+            self.assertEqual((answer.status, list(gaps(operation, answer))), (200, []), f"{target}: {answer}")
+            return answer.documents()[0]
+
+        World(self).renew()
+        for board, name, resolved in [("cup", "main", "clans"), ("cup", "cohort", "cohort:1"), ("laps", "main", "standings")]:
+            for operation, route in [("top", "top?user=ann&"), ("rank", "rank/ann?"), ("around", "around/ann?")]:
+                self.assertEqual(fitting(operation, f"leaderboards/{board}/{route}window=weekly&ranking={name}")["ranking"], resolved)
+        season = "window=weekly&season=2026-W47"
+        winners = fitting("listWinners", f"leaderboards/cup/winners?{season}")["winners"]
+        self.assertLessEqual({"clans", "cohort:1"}, {winner["ranking"] for winner in winners})
+        self.assertIn("clans", [reward.get("ranking") for reward in fitting("getInbox", "players/ann/inbox")["rewards"]])
+        prizes = fitting("claimPrizes", f"leaderboards/cup/winners/ann/claim?{season}")["prizes"]
+        self.assertEqual([prize["group"] for prize in prizes], ["owls"])
+        self.laureld.catch_up("due_work", "feed")
+        events = fitting("listEvents", "events?leaderboard=cup&type=result.settled,reward.claimed")["events"]
+        self.assertEqual({event["type"] for event in events if event["data"].get("ranking")}, {"result.settled", "reward.claimed"})
 
     def begin(self, seed: int) -> None:
         self.seed = seed

@@ -219,6 +219,8 @@ class PublicRoutes:
             case "listWinners" | "listRewards" | "getResult" | "listErasedPlaces" | "listResets":
                 extra = {"window": "weekly"}
             case "claimPrizes" | "claimReward" | "upgradeClaim" | "confirmResult":
+                if (operation.name, board.id) == ("claimReward", "contest"):
+                    board.build()  # claimPrizes has taken the prize.
                 extra = {"window": "weekly", "season": self.season(board, "previous")}
                 if board.id == "contest":
                     rewards = f"{board.path}/rewards?window=weekly"

@@ -81,3 +81,6 @@ class Guides(NodeTest):
 
     def test_clans(self) -> None:
         self.follow("clans", 6)
+
+    def test_standings(self) -> None:
+        self.follow("standings", 3)

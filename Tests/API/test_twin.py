@@ -8,13 +8,14 @@ from described.description import OPERATIONS
 from sweep.admin_routes import API as ADMIN_API
 from twin import admin_routes
 from twin.batch import INTERRUPTIONS, Batch
-from twin.definitions import EXTRA_FEATURES, FIRST_LEVEL_SEED, FIRST_RUN_SEED
+from twin.definitions import EXTRA_FEATURES, FIRST_LEVEL_SEED, FIRST_RUN_SEED, WINNER_FEATURES
 from twin.events import Journal
 from twin.reviews import Moderation
 from twin.rewards import Payout
 from twin.runs import RunBoard
 from twin.tables import Table
 from twin.tournament import Tournament
+from twin.winners import Winners
 
 OUTCOMES = [
     "build_refused", "condition_failed", "condition held", "idempotency_key_reused", "unknown_receipt", "atomic done", "atomic undone",
@@ -45,10 +46,18 @@ OUTCOMES = [
     "place kept on a level", "replay changed a level",
     "run_required", "run_invalid", "run_expired", "run_used", "run_not_found", "run_decided", "run changed nothing", "evidence read",
     "run waited", "run accepted", "run rejected", "run expired", "season waited for a run",
-    "run unverified", "run superseded", "run moved up", "ranked run rejected", "run interrupted", "verdict interrupted"]
+    "run unverified", "run superseded", "run moved up", "ranked run rejected", "run interrupted", "verdict interrupted",
+    "winners running", "winners wait for late_scores", "winners wait for reviews", "winners wait for confirmation", "winners settled",
+    "winners paged", "winner in standings", "winner in clans", "winner in clans.country", "winner in scores", "winner in cohort",
+    "winner in car", "several prizes claimed", "rest of the prizes claimed", "missing_field", "clan reward.claimed",
+    "result of standings", "result of clans", "result of cohort", "result of scores", "result of car", "passed in a cohort",
+    "ranking respelled", "ranking clans", "ranking cohort", "ranking standings", "ranking car",
+    "main ranking standings", "main ranking clans", "main ranking cohort", "main ranking scores"]
 
 LEVEL_SEEDS = range(FIRST_LEVEL_SEED, FIRST_LEVEL_SEED + 6)
 RUN_SEEDS = range(FIRST_RUN_SEED, FIRST_RUN_SEED + 8)
+# Without these, a seed has the history for which it was chosen.
+LATER_FEATURES = {*EXTRA_FEATURES, *WINNER_FEATURES}
 
 # Routes of docs/openapi.yaml, other than GET, that the twin needn't call.
 WITHOUT_STEP = {
@@ -83,7 +92,7 @@ class Twin(unittest.TestCase):
         self.assertEqual(routes, admin_routes.WITH_STEP.union(*admin_routes.WITHOUT_STEP.values()))
 
     def test_replays_carry_over_entries_from_before_the_history_was_kept(self) -> None:
-        self.assertGreaterEqual(self.play(Batch([147, 306, 369], 300, set(EXTRA_FEATURES))).seen["entry carried over"], 3)
+        self.assertGreaterEqual(self.play(Batch([147, 306, 369], 300, LATER_FEATURES)).seen["entry carried over"], 3)
 
     def test_random_histories_with_small_limits(self) -> None:
         batch = self.play(Batch([*range(190, 196), 994], 100, has_small_limits=True))
@@ -91,7 +100,7 @@ class Twin(unittest.TestCase):
 
     def test_histories_that_have_found_faults(self) -> None:
         """A hold that outlasted its reviews, a retry refused by new bounds, a lost clan, and a restored score's wrong time."""
-        self.play(Batch([151, 305, 732, 1581], 100, set(EXTRA_FEATURES)))
+        self.play(Batch([151, 305, 732, 1581], 100, LATER_FEATURES))
 
     def test_random_histories_on_a_cluster_with_postgres(self) -> None:
         self.play(Batch([*range(6), *LEVEL_SEEDS[:2], *RUN_SEEDS[1:3]], 60, {"restart", "restore"}, is_cluster=True))
@@ -104,11 +113,15 @@ class Twin(unittest.TestCase):
             r" erase: ": mock.patch.object(Table, "keep_place")}
         for problem, rule in wrong.items():
             with rule, self.assertRaisesRegex(AssertionError, rf"seed \d+ at .*{problem}"):
-                self.play(Batch(list(range(5)), 125, {*INTERRUPTIONS, *EXTRA_FEATURES, "friends", "replays", "strikes", "results"}))
+                self.play(Batch(list(range(5)), 125, {*INTERRUPTIONS, *LATER_FEATURES, "friends", "replays", "strikes", "results"}))
 
     def test_canary_a_twin_that_enters_every_run_differs(self) -> None:
         with mock.patch.object(RunBoard, "depth", return_value=0), self.assertRaisesRegex(AssertionError, r"\.pending is True"):
-            self.play(Batch([RUN_SEEDS[1]], 30, {*INTERRUPTIONS, *EXTRA_FEATURES}))
+            self.play(Batch([RUN_SEEDS[1]], 30, {*INTERRUPTIONS, *LATER_FEATURES}))
+
+    def test_canary_a_twin_with_other_winners_differs(self) -> None:
+        with mock.patch.object(Winners, "rows", return_value=[]), self.assertRaisesRegex(AssertionError, r"/winners\S* \.winners has"):
+            self.play(Batch(list(range(5)), 100, {*INTERRUPTIONS, *EXTRA_FEATURES, "friends"}))
 
     def test_canary_a_request_counts_only_for_its_own_route(self) -> None:
         self.assertEqual(uncalled_routes(set()) - uncalled_routes({"DELETE /v1/leaderboards/race/hidden/ann"}),

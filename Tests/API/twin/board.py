@@ -6,7 +6,7 @@ from datetime import date, datetime, timedelta
 
 from laureld import Document
 
-from twin.definitions import has_cars
+from twin.definitions import clans_name, has_cars
 from twin.entries import Entry, RefusedError, Score, combine, ranked, rounded, row_of, written
 from twin.events import Journal
 from twin.levels import Levels
@@ -102,9 +102,11 @@ class Board:
         return [season for season in self.seasons() if not (season.is_sealed or season.is_backfill)
                 and min(season.end, self.windows[season.window].closing(season)) <= now]
 
-    def main_ranking(self, season: Season | None) -> str | None:
+    def main_ranking(self, season: Season | None, *, is_result: bool = False) -> str | None:
         """None if each level has its own leader. The model's first rule for groups is that of `clan`."""
         made = self.definition
+        if season and is_result and self.rules(season).get("standings"):
+            made = made | {"standings": self.rules(season)["standings"]}
         has_cohorts = bool(season and season.window == "day" and "cohort_size" in made.get("tournament", {}))
         if named := made.get("main_ranking"):
             return "scores" if named == "cohort" and not has_cohorts else str(named)
@@ -113,6 +115,17 @@ class Board:
 
     def is_decided_on_levels(self, season: Season | None) -> bool:
         return (main := self.main_ranking(season)) in (None, "standings") or ":" in str(main)
+
+    def clan_rules(self, season: Season | None) -> dict[str, Document]:
+        """By the names of their rankings."""
+        return {clans_name(rule): rule for rule in (self.rules(season) if season else self.definition)["groups"]}
+
+    def cohort(self, user: str, season: Season) -> str | None:
+        """That of the player's entry, or else of their last seat."""
+        if user in season.table.entries:
+            return season.table.values[user].get("cohort")
+        seat = self.tournament.last_seats.get(user) if self.tournament else None
+        return str(seat.cohort) if seat and seat.cohort and seat.season is season else None
 
     def rewards(self, season: Season) -> list[Document]:
         return [reward for reward in self.rules(season)["rewards"] if reward["window"] == season.window]

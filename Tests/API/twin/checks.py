@@ -11,7 +11,7 @@ from twin.comparison import difference
 from twin.definitions import LEVELS, VALUES
 from twin.entries import text
 from twin.reads import View
-from twin.rewards import Payout
+from twin.rewards import Payout, clan_payouts
 from twin.seasons import MOMENT, Season
 from twin.session import MismatchError
 from twin.tables import Table
@@ -30,6 +30,8 @@ class Checks(Attachments):
                 payout = Payout(board, season, self.now)
                 route, model = ("GET /result", payout.result) if "results" in self.features else ("GET /rewards", payout.winners)
                 probes[target(route, **season.query)] = model
+                for clans in clan_payouts(board, season, self.now):
+                    probes[target(route, **clans.query)] = clans.result if "results" in self.features else clans.winners
         for season in board.snapshots.taken:
             probes[target("GET /top", at=text(season.end + MOMENT))] = partial(self.snapshot, season)
         return probes
@@ -60,7 +62,8 @@ class Checks(Attachments):
     def check_settings(self) -> None:
         """Everything besides rankings that a replay or a recovery must preserve."""
         board = self.board
-        rules = {name: board.definition.get(name) or None for name in ("columns", "tie", "rewards", "groups", "hold_claims", "expire")}
+        rules = {name: board.definition.get(name) or None
+                 for name in ("columns", "tie", "rewards", "groups", "hold_claims", "expire", "main_ranking")}
         builds = self.check("GET", lambda: rules).get("builds", {})
         self.compare(self.target("GET"), {"refused": [], "required": False} | builds, board.definition["builds"])
         seasons = [season.query | {"final": season.is_sealed, "begin": text(season.start), "end": text(season.end)}

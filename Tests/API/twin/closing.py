@@ -3,13 +3,14 @@
 from datetime import UTC, datetime, time, timedelta
 
 from twin.board import Board
-from twin.rewards import Payout
+from twin.rewards import Payout, conclude
 from twin.runs import RunBoard
 from twin.seasons import Season
 
 
 def pass_time(board: Board, now: datetime) -> None:
-    board.snapshots.pass_time(now, board.moderation)
+    if snapshot := board.snapshots.pass_time(now, board.definition, board.moderation):
+        conclude(board, snapshot, now)
     due = {season: season.seals_at for season in board.seasons() if not season.is_sealed and season.seals_at and season.seals_at <= now}
     if isinstance(board, RunBoard):
         board.expire_runs(now)
@@ -38,6 +39,8 @@ def close(board: Board, season: Season, now: datetime) -> None:
         if not payout.must_wait():
             payout.settle("closing")
             season.claimable_since = season.seals_at
+    elif not season.is_backfill:
+        conclude(board, season, now)
 
 
 def expire_seasons(board: Board, name: str, now: datetime) -> None:

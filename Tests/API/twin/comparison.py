@@ -1,5 +1,6 @@
 """Compares a response with the model's."""
 
+from itertools import groupby
 from typing import Any
 
 
@@ -22,6 +23,15 @@ def difference(value: Any, model: Any) -> str | None:
     if value == model or (isinstance(model, str) and model.endswith("Z") and str(value)[:13] == model[:13]):
         return None
     return f" is {value!r}, expected {model!r}"
+
+
+def by_section(rows: list[Any]) -> list[Any]:
+    """Sorts the cohorts and the levels in a list of prizes, because their order isn't specified. Misplaced rows stay misplaced."""
+    parts = [(name, list(part)) for name, part in groupby(rows, lambda row: row["ranking"])]
+    if len(dict(parts)) < len(parts):
+        return rows
+    kinds = groupby(parts, lambda part: part[0].split(":")[0])
+    return [row for _, kind in kinds for _, part in sorted(kind) for row in part]
 
 
 def label(item: Any) -> Any:

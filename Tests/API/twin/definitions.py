@@ -15,6 +15,8 @@ EXTRA_FEATURES = ["guests", "support", "uploads", "snapshots", "concurrency", "r
 FIRST_LEVEL_SEED, LEVEL_FEATURES = 2000, ["levels", "level-clears"]
 # Likewise. With the second, rank bounds the effect of a score, so that low ones are entered without a verdict.
 FIRST_RUN_SEED, RUN_FEATURES = 2400, ["runs", "unverified"]
+# These have a generator of their own too.
+WINNER_FEATURES = ["winners", "clan-rewards", "main-rankings"]
 NOT_WITH_RUNS = {"expiry", "replays", "rollbacks", "limits", "level-clears"}
 NOT_WITH_UNVERIFIED = {"groups", "tournaments", "strikes", "snapshots", "uploads", "friends"}
 # Ten minutes after the hour, some days before Europe's summer time.
@@ -128,6 +130,26 @@ def changeable_rules(chance: Random, made: Document, features: set[str]) -> Docu
     if "unverified" in features:
         rules |= {"standings": None, "rewards": [
             reward for reward in rules["rewards"] if not reward.keys() & {"percent", "min_score", "standings"}]}
+    return rules
+
+
+def clans_name(rule: Document) -> str:
+    return "clans" if rule["dimension"] == "clan" else f"clans.{rule['dimension']}"
+
+
+def winner_rules(chance: Random, made: Document, features: set[str], *, is_new: bool) -> Document:
+    """More of the changeable rules. The main ranking never changes from or to `cohort`, whose marks in inboxes mean something else."""
+    clans, rules = list(map(clans_name, made["groups"])), Document()
+    if "clan-rewards" in features:
+        rules["rewards"] = made["rewards"] + [
+            reward | {"name": f"{reward['name']}{index}", "window": window["name"], "ranking": name} | some(chance, 0.3, min_score=1)
+            for window in made["windows"] for index, name in enumerate(clans)
+            for reward in [Document(name="banner", rank=1, prize={"coins": chance.randrange(99)}), Document(name="patch", percent=60)]
+            if chance.random() < 0.6]
+    if "main-rankings" in features and made.get("main_ranking") != "cohort":
+        names = [None, None, "scores", *clans, *["standings"] * bool(made.get("standings")), *["car:red"] * has_cars(made)]
+        has_cohorts = is_new and "cohort_size" in made.get("tournament", {})
+        rules["main_ranking"] = "cohort" if has_cohorts and chance.random() < 0.7 else chance.choice(names)
     return rules
 
 

@@ -5,13 +5,13 @@ from dataclasses import dataclass
 
 from laureld import Document
 
-from twin.comparison import difference
+from twin.comparison import by_section, difference
 from twin.entries import Score
 
 MODELLED = {"score.changed", "score.kept", "score.struck", "score.restored", "entry.removed", "entry.expired", "entry.hidden",
             "entry.shown", "season.opened", "season.closed", "season.settled", "season.removed", "reward.claimed", "reward.upgraded",
             "leaderboard.deleted", "level.score_changed", "level.settled", "level.reward_claimed", "level.reward_upgraded",
-            "standings.settled", "standings.reward_claimed", "standings.reward_upgraded"}
+            "standings.settled", "standings.reward_claimed", "standings.reward_upgraded", "result.settled"}
 
 
 @dataclass
@@ -24,7 +24,8 @@ class Event:
 
 
 def subject(kind: str, data: Document) -> str:
-    return " ".join(filter(None, [kind, *map(data.get, ["user", "window", "season", "value"]), data.get("metadata", {}).get("run")]))
+    fields = ["user", "window", "season", "value", *["ranking"] * kind.startswith("reward.")]
+    return " ".join(filter(None, [kind, *map(data.get, fields), data.get("metadata", {}).get("run")]))
 
 
 class Journal:
@@ -54,13 +55,15 @@ class Journal:
         for event in self.events:
             if event.data.get("previous_leader") == {"user": user}:
                 event.data["previous_leader"] = None
-            if "first" in event.data:
-                event.data["first"] = [row for row in event.data["first"] if row["user"] != user]
+            for name in event.data.keys() & {"first", "winners"}:
+                event.data[name] = [row for row in event.data[name] if row.get("user") != user]
 
     def difference(self, listed: list[Document]) -> str | None:
         """Also learns the IDs, which must not change afterwards."""
         found = defaultdict(list)
         for each in listed:
+            if each["type"] == "result.settled":
+                each["data"]["winners"] = by_section(each["data"]["winners"])
             found[subject(each["type"], each["data"])].append(each)
         pairs = []
         for event in sorted(self.events, key=lambda event: (event.is_required, "previous_leader" in event.data))[::-1]:

@@ -18,6 +18,7 @@ from twin.seasons import MOMENT
 from twin.session import MismatchError
 from twin.social_steps import SocialSteps
 from twin.trash_steps import TrashSteps
+from twin.winner_steps import WinnerSteps
 
 Step = Callable[[], None]
 
@@ -30,7 +31,7 @@ LITERAL = ERASURES | BANS | {"export", "link", "read_as_player"}
 # These change no leaderboard.
 UNRANKED = {"read_ranking", "read_rewards", "read_standing", "read_groups", "read_as_player", "log_in", "renew", "offer_code",
             "redeem_code", "redeem_twice", "issue_code", "sign_out", "change_device_keys", "rename_many", "read_levels", "start_run",
-            "read_runs"}
+            "read_runs", "read_winners", "read_by_name"}
 # These can change both leaderboards.
 PROJECT_WIDE = ERASURES | LISTS | {"wait", "end_season", "ban", "ban_by_login", "ban_suspect", "link", "link_during_ban"}
 # These can change the leader more than once.
@@ -38,11 +39,11 @@ COMPOUND = LISTS | {"replay", "burst", "wait", "end_season", "escalate", "fill_t
                     "retry_erasure"}
 # The responses of these have already shown what they changed.
 ROUTINE = {"submit", "submit_atomically", "submit_batch", "submit_twice", "claim", "claim_twice", "join", "set_group", "replay",
-           "link", "link_during_ban", "play_run", "finish_run"}
+           "link", "link_during_ban", "play_run", "finish_run", "claim_all"}
 RARELY_POSSIBLE = {"evade_review", "free_place", "ban_winner", "ban_rival", "escalate"}
 
 
-class History(SocialSteps, ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps, LevelSteps, RunSteps, ReadSteps, TrashSteps):
+class History(SocialSteps, ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps, LevelSteps, RunSteps, ReadSteps, TrashSteps, WinnerSteps):
     is_thorough = False
     """Checks every ranking and waits for the events after every step."""
 
@@ -76,7 +77,7 @@ class History(SocialSteps, ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps
                      self.change_run_rules: 1.5}, "unverified": {self.ban_rival: 10}}
         for feature in sorted(self.features):
             weights |= optional.get(feature, {})
-        extra = self.extra_weights()
+        extra, winners = self.extra_weights(), self.winner_weights()
         for step in self.chance.choices(list(weights), list(weights.values()), k=count):
             self.choose_subject()
             self.take(step)
@@ -86,6 +87,8 @@ class History(SocialSteps, ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps
                 self.choose_subject()
                 self.take(self.extras.choices(list(extra), list(extra.values()))[0])
                 self.choose_subject()
+            if self.naming.random() * 100 < sum(winners.values()):
+                self.take(self.naming.choices(list(winners), list(winners.values()))[0])
             if self.features >= {"guests", "support"} and self.blocking.random() < 0.02:
                 self.block()
 

@@ -11,7 +11,7 @@ from twin.comparison import difference
 from twin.entries import row_of
 from twin.friend_steps import FriendSteps
 from twin.inbox import Inbox, Mark, Ranking
-from twin.rewards import LevelPayout, payouts
+from twin.rewards import ClanPayout, LevelPayout, payouts
 from twin.session import MismatchError, brief
 
 NAME = ["ranking", "window", "season"]
@@ -71,7 +71,7 @@ class InboxSteps(FriendSteps):
         if lines:
             raise MismatchError(f"{request} has news of other rankings: {lines}")
         self.check_items(request, items, news, viewer)
-        self.compare_sets(request, page["rewards"], self.claimable(user), "window", "season", "value", "standings")
+        self.compare_sets(request, page["rewards"], self.claimable(user), "window", "season", "value", "standings", "ranking")
         inbox.unsent[user] = page["receipt"], marks
 
     def check_news(self, request: str, found: list[Document], ranking: Ranking, user: str, viewer: str | None) -> tuple[Mark, list[News]]:
@@ -125,6 +125,7 @@ class InboxSteps(FriendSteps):
             for payout in payouts(board, season, self.now):
                 if user not in payout.claims and (prize := payout.prize(user)):
                     scope = {"value": payout.car, "standings": not payout.car or None} if isinstance(payout, LevelPayout) else {}
+                    scope["ranking"] = payout.name if isinstance(payout, ClanPayout) else None
                     rewards.append(season.query | scope | {name: prize[name] for name in ("reward", "rank", "prize")})
         self.seen["reward in the inbox"] += bool(rewards)
         return rewards

@@ -8,10 +8,13 @@ from laureld import Document
 
 from twin.board import Board
 from twin.definitions import LEVELS
-from twin.entries import Entries, RefusedError, last_rank_within, reaches, row_of, text
+from twin.entries import Entries, RefusedError, last_rank_within, reaches, row_of, text, written
+from twin.reads import View
 from twin.runs import RunBoard
 from twin.seasons import Claims, Season
 from twin.standings import Standings
+
+EVENT_WINNERS = 50
 
 
 @dataclass
@@ -28,8 +31,12 @@ class Payout:
     def query(self) -> Document:
         return self.season.query
 
+    @property
+    def name(self) -> str:
+        return "scores"
+
     def rewards(self) -> list[Document]:
-        return [reward for reward in self.board.rewards(self.season) if not reward.keys() & {"dimension", "standings"}]
+        return [reward for reward in self.board.rewards(self.season) if not reward.keys() & {"dimension", "standings", "ranking"}]
 
     def announce(self, event: str, fields: Document) -> None:
         self.board.journal.add(event, **self.season.query, **fields)
@@ -63,6 +70,8 @@ class Payout:
                 self.season.unannounced.append(payout.query)
             else:
                 payout.announce_winners()
+        self.season.settled_at = self.now
+        conclude(self.board, self.season, self.now)
         self.board.seen[f"settled by {by}"] += 1
 
     def announce_winners(self) -> None:
@@ -113,6 +122,28 @@ class Payout:
     def winners(self, user: str | None = None) -> Document:
         winners = list(filter(None, map(self.prize, [user] if user else self.places)))
         return {"season": self.season.id, "final": self.is_closed() and not self.season.hold, "winners": winners, "next": None}
+
+    def score(self, user: str) -> Document:
+        """The one that decides the rank of a player with a place."""
+        return written(self.entries()[user].score, self.season.table.order["columns"])
+
+    def cohort(self, user: str) -> str | None:
+        return self.season.table.values[user].get("cohort") if user in self.places else None
+
+    def row(self, user: str) -> Document:
+        """Of a player with a prize, in the list of all rankings' winners."""
+        cohort, tournament = self.cohort(user), self.board.tournament
+        league = tournament.league_of(self.season, cohort) if tournament and cohort else None
+        return {"ranking": f"cohort:{cohort}" if cohort else self.name, "league": league, "group": None, "score": None, "scores": None,
+                **(self.score(user) if user in self.places else {}), **(self.prize(user) or {})}
+
+    def rows(self, user: str | None = None) -> list[Document]:
+        users = [user] if user else sorted(self.places, key=lambda each: self.cohort(each) or "")
+        return [self.row(each) for each in users if self.prize(each)]
+
+    def podium(self) -> list[Document]:
+        return [{name: place[name] for name in ("user", "rank", "reward")} | self.score(user)
+                | {"cohort": int(self.cohort(user) or 0) or None} for user, place in self.places.items()]
 
     def result(self) -> Document:
         season, places = self.season, []
@@ -183,6 +214,10 @@ class LevelPayout(Payout):
     def query(self) -> Document:
         return self.season.query | ({"dimension": f"car:{self.car}"} if self.car else {"standings": "true"})
 
+    @property
+    def name(self) -> str:
+        return f"car:{self.car}" if self.car else "standings"
+
     def rewards(self) -> list[Document]:
         return [reward for reward in self.board.rewards(self.season)
                 if ("dimension" if self.car else "standings") in reward and reward.get("value", self.car) == self.car]
@@ -206,6 +241,12 @@ class LevelPayout(Payout):
     def moves(self, _user: str) -> Document:
         return {}
 
+    def score(self, user: str) -> Document:
+        return super().score(user) if self.car else {"scores": next(row["scores"] for row in self.rivals if row["user"] == user)}
+
+    def cohort(self, _user: str) -> None:
+        return None
+
     @cached_property
     def rivals(self) -> list[Document]:
         board, season = self.board, self.season
@@ -223,7 +264,101 @@ class LevelPayout(Payout):
         return places
 
 
+@dataclass
+class ClanPayout(Payout):
+    """Each visible member shares the place of their clan. It shares the season's hold, and ignores cohorts."""
+
+    ranking: str
+
+    @property
+    def claims(self) -> Claims:
+        return self.season.level_claims.setdefault(self.ranking, {})
+
+    @property
+    def query(self) -> Document:
+        return self.season.query | {"ranking": self.ranking}
+
+    @property
+    def name(self) -> str:
+        return self.ranking
+
+    def rewards(self) -> list[Document]:
+        return [reward for reward in self.board.rewards(self.season) if reward.get("ranking") == self.ranking]
+
+    def announce(self, event: str, fields: Document) -> None:
+        if event != "season.settled":
+            super().announce(event, fields | {"ranking": self.ranking})
+            self.board.seen[f"clan {event}"] += 1
+
+    def moves(self, _user: str) -> Document:
+        return {}
+
+    def cohort(self, _user: str) -> None:
+        return None
+
+    def clan(self, user: str) -> Document | None:
+        """A hidden player has one too."""
+        own = self.season.table.values[user].get(self.rule["dimension"]) if user in self.entries() else None
+        return next((clan for clan in self.clans if clan["group"] == own), None)
+
+    def score(self, user: str) -> Document:
+        return {"score": (self.clan(user) or {})["score"]}
+
+    def row(self, user: str) -> Document:
+        return super().row(user) | {"group": (self.clan(user) or {}).get("group")}
+
+    def podium(self) -> list[Document]:
+        return self.clans
+
+    @property
+    def rule(self) -> Document:
+        return self.board.clan_rules(self.season)[self.ranking]
+
+    @cached_property
+    def clans(self) -> list[Document]:
+        return View(self.board, self.season.table, self.season).groups(self.rule)
+
+    @cached_property
+    def earned(self) -> dict[str, Document]:
+        table, places = self.season.table, {}
+        for clan in self.clans:
+            for user in [row["user"] for row in View(self.board, table).visible(self.rule, clan["group"])]:
+                reward = next((
+                    reward for reward in self.rewards() if not self.season.is_backfill and reaches(table.entries[user], reward, table.order)
+                    and clan["rank"] <= (reward.get("rank") or last_rank_within(reward["percent"], self.clans))), {})
+                places[user] = {"user": user, "rank": clan["rank"], "reward": reward.get("name"), "prize": reward.get("prize")}
+        return places
+
+
+def clan_payouts(board: Board, season: Season, now: datetime) -> list[Payout]:
+    """Those that have rewards, in the order of the leaderboard's dimensions."""
+    return [payout for name in reversed(board.clan_rules(season)) if (payout := ClanPayout(board, season, now, name)).rewards()]
+
+
 def payouts(board: Board, season: Season, now: datetime) -> list[Payout]:
-    """The leaderboard's own, and then those of the levels and standings that have rewards."""
+    """The leaderboard's own, and then those of the levels, standings and clans that have rewards."""
     others = [LevelPayout(board, season, now, car) for car in [*LEVELS, None] if board.has_cars]
-    return [Payout(board, season, now), *(payout for payout in others if payout.rewards())]
+    return [Payout(board, season, now), *(payout for payout in others if payout.rewards()), *clan_payouts(board, season, now)]
+
+
+def listed_payouts(board: Board, season: Season, now: datetime) -> list[Payout]:
+    """In the order of the list of winners, with the levels by name."""
+    order = ["standings", "clans.country", "clans", "scores", *(f"car:{car}" for car in sorted(LEVELS))]
+    return sorted(payouts(board, season, now), key=lambda payout: order.index(payout.name))
+
+
+def conclude(board: Board, season: Season, now: datetime) -> None:
+    """Adds a season's `result.settled`, unless one of its rankings has yet to be announced."""
+    if season.unannounced:
+        return
+    own, name = Payout(board, season, now), board.main_ranking(season, is_result=True)
+    rankings = [own, *(LevelPayout(board, season, now, car) for car in [*LEVELS, None]),
+                *(ClanPayout(board, season, now, clans) for clans in board.clan_rules(season))]
+    first = next((payout.podium() for payout in rankings if payout.name == ("scores" if name == "cohort" else name)), [])
+    winners = [row for payout in listed_payouts(board, season, now) for row in payout.rows()]
+    listed = {"more": True} if len(winners) > EVENT_WINNERS else {"more": False, "winners": winners}
+    path = f"/v1/leaderboards/{board.definition['id']}/winners?window={season.window}&season={season.id}"
+    board.journal.add("result.settled", **season.query, settled_by=season.settled_by or "closing", players=own.player_count(),
+                      ranking=name, first=first, winners_path=path, **listed)
+    board.is_announcing |= board.has_cars
+    board.seen[f"result of {str(name).partition(':')[0]}"] += 1

@@ -11,7 +11,7 @@ from twin.comparison import difference
 from twin.definitions import LEVELS, changeable_run_rules, some
 from twin.entries import text
 from twin.guest_steps import GuestSteps
-from twin.rewards import Payout, payouts
+from twin.rewards import Payout, conclude, payouts
 from twin.runs import FINAL, RETENTION, VERDICTS, WAITING, Run, RunBoard
 from twin.score_steps import UPDATE
 from twin.seasons import MOMENT, Season
@@ -276,6 +276,7 @@ class RunSteps(GuestSteps):
             if payout.query in payout.season.unannounced and not payout.withheld:
                 payout.season.unannounced.remove(payout.query)
                 payout.announce_winners()
+                conclude(self.board, payout.season, self.now)
                 self.seen["level waited for a run"] += 1
                 self.wait_until(partial(self.missing_event, payout), "due_work", "feed")
 

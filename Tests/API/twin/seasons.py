@@ -29,6 +29,7 @@ class Season:
     overtime: datetime | None = None
     """Until when it waits for its runs."""
     is_backfill: bool = False
+    has_ended_early: bool = False
     definition: Document | None = None
     """The leaderboard's at the season's end. None until it is sealed."""
     review_count: int = 0
@@ -37,6 +38,7 @@ class Season:
     """The levels that were retired at its end. Set when it is sealed."""
     hold: str | None = None
     settled_by: str | None = None
+    settled_at: datetime | None = None
     claimable_since: datetime | None = None
     unannounced: list[Document] = field(default_factory=list)
     """The queries of the levels whose events wait for a verdict."""
@@ -46,7 +48,7 @@ class Season:
     """As they were when it ended, if they have changed since."""
     claims: Claims = field(default_factory=dict)
     level_claims: dict[str | None, Claims] = field(default_factory=dict)
-    """By level, and under None for the overall standings."""
+    """By level or by the name of a ranking of clans, and under None for the overall standings."""
 
     @property
     def all_claims(self) -> list[Claims]:
@@ -108,7 +110,7 @@ class Window:
         name, _, number = season.id.partition(".")
         if "every" in self.rule:
             self.add(f"{name}.{int(number or 1) + 1}", now, season.end)
-        season.end = now
+        season.end, season.has_ended_early = now, True
         season.seals_at = self.closing(season)
 
     def move(self, start: datetime, end: datetime) -> None:

@@ -28,8 +28,10 @@ from twin.definitions import (
     LEVEL_FEATURES,
     START,
     TIES,
+    WINNER_FEATURES,
     definition,
     has_cars,
+    winner_rules,
     with_runs,
 )
 from twin.entries import RefusedError, text
@@ -41,6 +43,7 @@ from twin.seasons import MOMENT, OFFLINE_AGE, Season
 USERS = ["ann", "bob", "cid", "dan", "eva", "fay", "gus", "hal"]
 NAMES = re.compile(rf"\b({'|'.join(USERS)}|_guest:\w+|_club:\w)\b")
 NOISE = re.compile(r"(?<=_guest:\w{4})[-\w]{32}|(?<=id_token:)[-.\w]+|(?<=lrl_device_)[-\w]+|(?<=attachment:)[+/=\w]+")
+RANKED_READS = re.compile(r"GET /(top$|rank/|around/)")
 # The admin API takes 100 connections, and a batch can have more seeds.
 WAITING_SEEDS = threading.Semaphore(64)
 
@@ -80,6 +83,9 @@ class Session:
         if seed >= FIRST_RUN_SEED and "runs" not in without and not server.has_small_limits:
             added, self.without = with_runs(seed, without)
             self.features = (self.features | added) - self.without
+        self.naming = Random(f"winners {seed}")
+        """Chooses what concerns the names of rankings and the list of winners."""
+        self.features |= {name for name in WINNER_FEATURES if self.naming.random() < 0.7} - without
         self.blocking = Random(f"blocks {seed}")
         """Chooses blocks, so that they don't affect the other steps."""
         self.history = self.chance.choice(["all", "all", "all", "changes", "changes", "none"])
@@ -117,6 +123,7 @@ class Session:
         # With dense ranks, a score can move others up, which the server might notice in the middle of a step.
         ties = [tie for tie in TIES if tie != "shared_dense" or "unverified" not in self.features]
         made = definition(self.chance, name, self.chance.choice(ties), self.features)
+        made |= winner_rules(self.naming, made, self.features, is_new=True)
         # A leaderboard with snapshots can't be replayed.
         has_snapshots = "snapshots" in self.features and not self.may_replay(made)
         model = RunBoard if "runs" in made else Board
@@ -174,9 +181,20 @@ class Session:
 
     def check(self, request: str, model: Callable[[], Document | None], body: object = None, *, key: str | None = None,
               once: str | None = None, **query: Any) -> Document:
-        expected, target = outcome(model), self.target(request, **query)
+        expected, query = outcome(model), self.respelled(query)
+        if RANKED_READS.match(request) and "code" not in expected:
+            expected = {"ranking": query.get("ranking")} | expected
+        target = self.target(request, **query)
         self.compare(target, response := self.ask(target, body, key=key, once=once), expected, body)
         return response
+
+    def respelled(self, query: Document) -> Document:
+        """Sometimes with `ranking` in place of its old spellings."""
+        name = "standings" if query.get("standings") else query.get("dimension")
+        if not name or "winners" not in self.features or self.naming.random() < 0.5:
+            return query
+        self.seen["ranking respelled"] += 1
+        return query | {"standings": None, "dimension": None, "ranking": name}
 
     def catch_up(self, *work: str) -> None:
         """Waits for the other seeds' work of these kinds too. Interruptions come between rounds, when no seed waits."""

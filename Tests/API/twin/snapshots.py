@@ -24,14 +24,17 @@ class Snapshots(Window):
             self.pending = self.at(now)
             self.journal.add("season.opened", **self.pending.query)
 
-    def pass_time(self, now: datetime, moderation: Moderation) -> None:
+    def pass_time(self, now: datetime, rules: Document, moderation: Moderation) -> Season | None:
+        """Returns the snapshot that it takes."""
         if not (season := self.pending) or now < season.end:
-            return
-        season.definition, season.review_count = {}, moderation.count
+            return None
+        season.definition, season.review_count = {"rewards": [], "groups": rules["groups"]}, moderation.count
         season.table.entries = dict(self.all_time.entries)
         season.table.runs.update({car: dict(entries) for car, entries in self.all_time.runs.items()})
+        season.table.values = {user: dict(values) for user, values in self.all_time.values.items()}
         season.table.scores = {user: list(scores) for user, scores in self.all_time.scores.items()}
         self.journal.add_closing(season.query, season.table.rows(moderation.hidden()))
         self.taken, self.pending = [*self.taken, season], None
         if len(self.taken) > RULE["snapshots"]:
             self.journal.add("season.removed", **self.taken.pop(0).query)
+        return season

@@ -6,7 +6,7 @@ customElements.define('laurel-board', class extends HTMLElement {
     // Without a public page, /sdk/board.js draws it.
     if (!this.hasAttribute('src')) return
     const address = new URL(this.getAttribute('src'), document.baseURI)
-    address.searchParams.set('overlay', address.searchParams.has('level') ? '' : 'picker')
+    address.searchParams.set('overlay', ['ranking', 'level'].some(name => address.searchParams.has(name)) ? '' : 'picker')
     if (this.hasAttribute('rows')) address.searchParams.set('rows', this.getAttribute('rows'))
     const notice = Object.assign(document.createElement('p'), { textContent: 'Leaderboard unavailable. Reconnecting…' })
     notice.setAttribute('role', 'status')

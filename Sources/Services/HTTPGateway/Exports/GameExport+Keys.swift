@@ -57,6 +57,9 @@ extension GameExport {
         for source in first.sources {
             guard description.definition.windows.contains(where: { $0.name == source.board.window }) else { continue }
             try await writeResult(of: source.board, of: board)
+            for dimension in description.definition.dimensions where description.definition.describesPlayer(dimension) {
+                try await writeWinners(in: source.board.clans(by: dimension), of: board)
+            }
             if description.definition.runDimensions.isEmpty { continue }
             try await writeWinners(in: source.board.standings, of: board)
         }

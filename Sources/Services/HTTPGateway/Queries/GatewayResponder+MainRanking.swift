@@ -27,6 +27,9 @@ extension GatewayResponder {
             board = main
         case .cohort:
             guard let user else { throw Problem(invalid: .ranking, "A cohort needs a user, or its number: cohort:1.") }
+            guard season.window != nil else {
+                throw Problem(invalid: .window, "Cohorts need their tournament's window.")
+            }
             guard let own = try await service.cohort(of: user, in: key, season) else {
                 throw Problem(Refusal.unknownUser)
             }

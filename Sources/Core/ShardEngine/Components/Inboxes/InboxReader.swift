@@ -31,8 +31,12 @@ struct InboxReader {
         let order = view.ranking(in: board)
         // Scores note who leads a whole ranking of scores. For the others, only the marks tell.
         let hasRecords = view.dimension == nil && view.standingsColumn == nil
+        // A cohort has a mark of its own, since an edit can make the whole ranking the main one.
+        let marked = WatchedRanking(window: ranking.window, dimension: shown.dimension, value: ranking.value)
         let (season, name, rank) = (view.season?.id, ranking.encoded, order.rank(of: own, in: board))
-        var mark: ReadMark? = whole.members.notes.decoded(InboxNote.marks(of: user) + name)
+        var mark: ReadMark? =
+            whole.members.notes.decoded(InboxNote.marks(of: user) + marked.encoded)
+            ?? whole.members.notes.decoded(InboxNote.marks(of: user) + name)
         var held: HeldRecord? = whole.members.notes.decoded(InboxNote.records(of: user) + name)
         if mark?.season != season || mark?.at ?? start < start { mark = nil }
         if !hasRecords || held?.season != season || held?.at ?? start < start { held = nil }
@@ -72,7 +76,7 @@ struct InboxReader {
                     isByFriend: passed.contains(slot), record: slot == leader ? record : .notHeld))
         }
         let isKnown = rivals.isEmpty && mark?.ahead == ahead && mark?.followingHash == followingHash
-        return isKnown && mark?.isFirst == next.isFirst ? nil : .init(ranking: ranking, mark: next)
+        return isKnown && mark?.isFirst == next.isFirst ? nil : .init(ranking: marked, mark: next)
     }
 
     /// Whether a friend who is ahead now has been behind the player since the mark.

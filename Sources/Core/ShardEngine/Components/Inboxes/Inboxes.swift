@@ -58,7 +58,7 @@ package struct Inboxes {
             for note in whole.members.notes.first(256, withPrefix: prefix) where keys.count < 16 {
                 guard let ranking = try? WatchedRanking.decode(Array(note.key[prefix.count...])) else { continue }
                 let level = BoardSelector(dimension: ranking.dimension, value: ranking.value)
-                let hasLevel = level.isDefault || level.isStandings || shard.levelNumber(of: level, in: whole) != nil
+                let hasLevel = level.value == nil || shard.levelNumber(of: level, in: whole) != nil
                 if !hasLevel || ranking.window.map(whole.form.windowNames.contains) == false { keys.append(note.key) }
             }
         }

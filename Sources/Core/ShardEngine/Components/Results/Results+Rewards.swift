@@ -20,7 +20,8 @@ extension Results {
             return claim.map { RewardPage.Winner(user: user, claim: $0) }
         }
         // Without cohorts or clans, nobody wins after somebody who doesn't.
-        let hasSections = winners?.clans != nil || winners?.places.cohortDimension != nil
+        let hasSections =
+            winners.map { $0.clans == nil ? $0.places.cohortDimension != nil : !$0.rewards.isEmpty } == true
         let mayGoOn = page.winners.last?.user == users.last || hasSections || winners?.hasWithheldPrize == true
         if hasMore, mayGoOn { page.next = places.upperBound }
         return page

@@ -53,7 +53,8 @@ struct FeedFold {
                 boards[key]!.entries[user] = nil
                 boards[key]!.hidden.remove(user)
             }
-        case .leader, .seasonOpened, .seasonSettled, .claim, .upgrade, .membership, .review, .strike: break
+        case .leader, .seasonOpened, .seasonSettled, .resultSettled, .claim, .upgrade, .membership, .review, .strike:
+            break
         }
     }
 }

@@ -138,7 +138,7 @@ def clans_name(rule: Document) -> str:
 
 
 def winner_rules(chance: Random, made: Document, features: set[str], *, is_new: bool) -> Document:
-    """More of the changeable rules. The main ranking never changes from or to `cohort`, whose marks in inboxes mean something else."""
+    """More of the changeable rules. Not modelled: an inbox's marks after the main ranking changes from or to `cohort`."""
     clans, rules = list(map(clans_name, made["groups"])), Document()
     if "clan-rewards" in features:
         rules["rewards"] = made["rewards"] + [

@@ -59,7 +59,8 @@ class WinnerSteps(Checks):
         season = self.naming.choice([None, self.recent_season(), board.windows["day"].at(self.now)])
         if season and season.table.has_vague_places:
             return
-        names = ["main"] * 3 + ["scores", "cohort", *board.clan_rules(season)] + ["standings"] * bool(board.definition.get("standings"))
+        names = ["main"] * 3 + ["scores", "cohort" if season else "main", *board.clan_rules(season)]
+        names += ["standings"] * bool(board.definition.get("standings"))
         name = self.naming.choice(names + [f"car:{self.naming.choice(LEVELS)}"] * board.has_cars)
         query, viewer = {"ranking": name} | (season.query if season else {}), self.naming.choice([None, user])
 

@@ -1997,7 +1997,7 @@ components:
     query_at: {name: at, in: query, description: Returns the ranking from the latest snapshot before this time., schema: {type: string, format: date-time}}
     query_since: {name: since, in: query, description: "For events, the earliest time to include. For rankings, adds each entry's rank change since the latest snapshot before this time.", schema: {type: string, format: date-time}}
     query_deleted_at: {name: deleted_at, in: query, description: "The time of the deletion, as listed.", schema: {type: string, format: date-time}}
-    query_type: {name: type, in: query, description: A comma-separated list of event types to include., schema: {type: string, examples: ["leader.changed,result.settled"]}}
+    query_type: {name: type, in: query, description: "A comma-separated list of event types to include. By default, all but `result.settled`.", schema: {type: string, examples: ["leader.changed,result.settled"]}}
     query_from_line: {name: from_line, in: query, description: "The line number, within the whole upload, of this body's first line.", schema: {type: integer, minimum: 1, maximum: 9000000000000000000, default: 1}}
     query_leaderboard: {name: leaderboard, in: query, description: "For CSV uploads, the leaderboard for rows that don't specify one. Otherwise, filters by leaderboard.", schema: {$ref: "#/components/schemas/ID"}}
     query_decimal: {name: decimal, in: query, description: "For CSV uploads, the decimal separator to assume in ambiguous numbers.", schema: {enum: [point, comma]}}

@@ -88,7 +88,8 @@ class Chat(DisplayTest):
         self.do("POST", "/v1/leaderboards/last/undo-clear?force=true")
         self.do("POST", f"{discord}/resume")
         self.assertIn(f"harbour ({season}) has ended.\n1st: ann, 5", self.podiums(1))
-        self.assertEqual((skipped("scores were removed"), skipped("score was cleared")), (2, 1))
+        # Both closings, and the result of the one that wasn't held.
+        self.assertEqual((skipped("scores were removed"), skipped("score was cleared")), (3, 1))
         self.assertNotIn("99", str(self.server.posts["discord"]))
 
     def test_a_snapshot_is_posted_and_a_backfill_is_not(self) -> None:

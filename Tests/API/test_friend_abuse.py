@@ -64,4 +64,4 @@ class FriendAbuse(PlayerTest):
         pages = [self.do("GET /players/max/inbox", key=player("max"))]
         while pages[-1]["next"]:
             pages.append(self.do(f"GET /players/max/inbox?cursor={pages[-1]['next']}", key=player("max")))
-        self.assertEqual([len(page["overtaken"]) for page in pages], [16, 16, 16, 13])
+        self.assertEqual([len(page["overtaken"]) for page in pages], [15, 16, 16, 13])

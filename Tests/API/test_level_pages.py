@@ -38,7 +38,7 @@ class LevelPages(DisplayTest):
         season = self.do("POST", f"{BOARD}/seasons/end?window=weekly")["season"]
         for level, winner, reward in (("track:alps", "mona", "gold"), ("track:oval", "rex", "gold"), ("overall", "mona", "cup")):
             query = f"window=weekly&season={season}&level={level}"
-            self.assertIn(f"1{winner}{reward}", self.words(f"{PAGE}/result?{query}&show=winners"))
+            self.assertIn(f"1{winner}{reward}", self.words(f"{PAGE}/result?{query}"))
             self.assertIn(f"1,{winner},,{reward}", self.words(f"{PAGE}/winners.csv?{query}"))
 
     def test_the_preview_of_winners_keeps_levels_apart(self) -> None:

@@ -21,11 +21,12 @@ BOARD = "/v1/leaderboards/{id}"
 CLOSED = "window=week&season=2031-W10"
 SCORE = {"leaderboard": "{id}", "user": "{user}", "score": 1}
 # The queries that reads need.
-QUERIES = {f"{BOARD}/tiers": "ranks=1", f"{BOARD}/rewards": CLOSED, f"{BOARD}/result": CLOSED, "/v1/live": "board={id}"}
+QUERIES = {f"{BOARD}/tiers": "ranks=1", "/v1/live": "board={id}"} | {f"{BOARD}/{name}": CLOSED for name in ("rewards", "result", "winners")}
 # In an order in which each has an effect, or finds the guest's claim or seat.
 WRITES = [
     ("POST /v1/players/{user}/inbox/read", {"receipt": "{receipt}"}),
     (f"POST {BOARD}/rewards/{{user}}/upgrade?{CLOSED}", None), (f"POST {BOARD}/rewards/{{user}}/claim?{CLOSED}", None),
+    (f"POST {BOARD}/winners/{{user}}/claim?{CLOSED}", None),
     (f"DELETE {BOARD}/strikes/{{score}}?user={{user}}", None), (f"PUT {BOARD}/strikes/{{score}}?user={{user}}", None),
     (f"PUT {BOARD}/tournament/players/{{user}}/attempts?extra=2", None), (f"PUT {BOARD}/tournament/players/{{user}}", None),
     (f"POST {UPDATE}", SCORE), (f"POST {UPDATE}", {"updates": [SCORE]}), ("POST /v1/scores/atomic", {"updates": [SCORE]}),
@@ -91,6 +92,7 @@ class LinkedAccounts(GuestTest):
             text = text.replace(f"{{{name}}}", value)
         request, body = json.loads(text)
         headers = {"X-Api-Key": self.node.key, "Content-Type": "application/x-ndjson" if "/bulk" in request else "application/json"}
+        headers |= {"Idempotency-Key": "all"} if "/winners/" in request else {}
         with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.node.port, timeout=PATIENCE)) as node:
             node.request(*request.split(), body and json.dumps(body), headers)
             response = node.getresponse()

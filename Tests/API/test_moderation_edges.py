@@ -319,7 +319,7 @@ class ModerationEdges(StrikeTest):
         self.play("paid", 30, **GOLD, tournament={"window": "week", "cohort_size": 2})
         self.end_week("paid")
         self.do("paid", "POST /rewards/eve/claim", **W10)
-        self.assertRegex(self.page("leaderboards/paid/contest"), '(?s)>Cohort<.*gold</td><td class="num">1<')
+        self.assertRegex(self.page("leaderboards/paid/contest"), '(?s)>Ranking<.*<bdi>cohort 1</bdi></td><td class="reward">gold')
         self.do("paid", "PUT /hidden/eve")
         self.assertIn("Rewards follow", self.page("leaderboards/paid?window=week&season=2031-W10"))
         (claim,) = self.do("paid", "GET /result", **W10)["hidden_claims"]

@@ -187,7 +187,7 @@ class OneWinner(DisplayTest):
         self.assertEqual(listed["state"], "settled")
         paid = []
         for user in PLAYERS:
-            answer = self.ask("POST", f"{self.path}/winners/{user}/claim?{query}", None, {"Idempotency-Key": f"{self.board}-{season}-{user}"})
+            answer = self.ask("POST", f"{self.path}/winners/{user}/claim?{query}", None, {"Idempotency-Key": "once"})
             paid += [prize | {"user": user} for prize in answer.get("prizes", [])]
             self.assertIn(answer.get("code"), (None, "no_reward"))
         names, users = self.champions(paid)

@@ -215,8 +215,8 @@ class Rivals(PlayerTest, BoardTest):
         self.assertEqual(self.news(), [])
         self.submit("levels", "zoë/2", 18, dimensions={"track": "t 17"}, attachment="Z2hvc3Q=")
         items = self.inbox()["overtaken"]
-        self.assertEqual([(each["value"], each["season"], each["record"]) for each in items],
-                         [("t 17", None, True), ("t 17", "2031-03-03", True)])
+        self.assertEqual([[(each["ranking"], each["season"], each["record"]) for each in item["rankings"]] for item in items],
+                         [[("track:t 17", None, True), ("track:t 17", "2031-03-03", True)]])
         self.assertEqual({self.open(each["attachment_path"], player("ann")).read() for each in items}, {b"ghost"})
         self.next_day()
         self.node.catch_up("due_work")
@@ -229,8 +229,8 @@ class Rivals(PlayerTest, BoardTest):
         boards = [f"many-{number:02}" for number in range(35)]
         for board in boards:
             self.create(board, dimensions=LEVELS["dimensions"])
-        places = [(board, None) for board in boards] + [("many-03", f"t{number}") for number in range(110)]
-        updates = [{"leaderboard": board, "user": user, "score": score, "dimensions": {"track": track} if track else {}}
+        places = [(board, "alps") for board in boards] + [("many-03", f"t{number}") for number in range(110)]
+        updates = [{"leaderboard": board, "user": user, "score": score, "dimensions": {"track": track}}
                    for user, score in (("pia", 1), ("rex", 2)) for board, track in places]
         self.node.ask("POST", "/v1/scores/update", {"updates": updates})
         pages = self.pages("pia", player("pia"))

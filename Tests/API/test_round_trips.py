@@ -147,7 +147,7 @@ class RoundTrips(CommandTest):
         self.load(self.laurel("export race --dimension car:blue"), board="copy")
         self.assertEqual(self.top("copy", "&dimension=car:blue"), self.top("race", "&dimension=car:blue"))
         self.laurel("export race")
-        self.assertIn("--dimension car:VALUE", self.remarks)
+        self.assertIn("--ranking car:VALUE", self.remarks)
 
 
 class Accounting(CommandTest):

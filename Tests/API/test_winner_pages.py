@@ -20,12 +20,13 @@ class Winners(DisplayTest):
                    for n in range(count)]
         self.do("POST", "/v1/scores/update", {"updates": updates})
 
-    def players(self, address: str) -> list[int]:
-        """Those in the table of a page and of the pages that follow it."""
+    def players(self, address: str, *, winners: bool = False) -> list[int]:
+        """Those in the ranking or the table of winners, on a page and on the pages that follow it."""
         page = self.browse(link(address.replace("&amp;", "&")))
-        found = [int(number) for number in re.findall(r'<th scope="row"><a [^>]*><bdi>p(\d+)<', page)]
-        following = re.search('href="([^"]*)">Next<', page)
-        return found + (self.players(following[1]) if following else [])
+        tables = [table for table in re.findall("(?s)<table.*?</table>", page) if ('class="list winners"' in table) == winners]
+        found = [int(number) for number in re.findall(r'<th scope="row"><a [^>]*><bdi>p(\d+)<', "".join(tables))]
+        following = re.search(f'href="([^"]*)">{"More winners" if winners else "Next"}<', page)
+        return found + (self.players(following[1], winners=winners) if following else [])
 
     def end_season(self, state: str = "on hold|settled") -> str:
         """Returns the season's query."""
@@ -47,14 +48,14 @@ class Winners(DisplayTest):
         self.play(600, tournament={"cohort_size": 5}, hold_claims="confirmation",
                   rewards=[{"name": "gold", "rank": 1, "prize": {"coins": 5}}])
         winners = list(range(0, 600, 5))
-        self.assertEqual(self.players(f"{PAGE}/contest"), winners[:20])
+        self.assertEqual(self.players(f"{PAGE}/contest", winners=True), winners[:20])
         season = self.end_season()
         result = f"{PAGE}/result?{season}"
         self.assertIn(link(result), Page(PAGE, self.browse(link(PAGE))).links)
-        self.assertEqual(self.players(f"{result}&show=winners"), winners)
+        self.assertEqual(self.players(result, winners=True), winners)
         self.assertEqual(self.players(f"{result}&dimension=cohort&value=3"), list(range(10, 15)))
         self.assertEqual(self.players(f"{result}&dimension=clan&value=%3C1%26"), list(range(1, 600, 12)))
-        self.assertEqual(self.post(f"{result}&show=winners", {"do": "confirm-result"}), 303)
+        self.assertEqual(self.post(result, {"do": "confirm-result"}), 303)
         self.assertEqual(self.do("GET", f"{BOARD}/result?{season}")["state"], "settled")
         self.assertIn("gold 5 coins", self.words(result))
         rows = list(csv.DictReader(self.browse(link(f"{PAGE}/winners.csv?{season}")).splitlines()))
@@ -87,7 +88,7 @@ class Winners(DisplayTest):
 
     def test_winners_without_cohorts_end_with_the_last_reward(self) -> None:
         self.play(1000, rewards=[{"name": "gold", "rank": 501}])
-        self.assertEqual(self.players(f"{PAGE}/result?show=winners"), list(range(501)))
+        self.assertEqual(self.players(f"{PAGE}/result", winners=True), list(range(501)))
         self.assertEqual(len(self.browse(link(f"{PAGE}/winners.csv")).splitlines()), 1 + 501)
 
     def test_an_ended_season_shows_the_winning_clan_and_the_best_of_each(self) -> None:

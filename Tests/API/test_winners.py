@@ -163,6 +163,24 @@ class Winners(WinnersTest):
         (event,) = self.results()
         self.assertEqual((event["season"], [row["user"] for row in event["first"]], event["winners"]), (DAY["season"], ["bob", "ann"], []))
 
+    def test_a_paid_winner_stays_listed_after_an_unban_moves_them_down(self):
+        self.start("moved", rewards=[{"name": "gold", "rank": 1}])
+        self.play(ann=9, bob=8, cid=7)
+        for method, step in (("PUT", self.next_day), ("DELETE", lambda: None)):
+            self.do(f"{method} /hidden/ann")
+            self.do(f"{method} /hidden/bob")
+            step()
+            self.assertEqual(self.claim_all("cid", "once"), ["scores"])
+        self.assertEqual(self.winners(limit=1), [("scores", "ann", "gold", 1), ("scores", "cid", "gold", 1)])
+
+    def test_claiming_all_says_that_a_prize_waits_for_its_verdict(self):
+        self.start("checked", rewards=[{"name": "gold", "rank": 1}], runs={"verify": {"by": "server", "top": 1}})
+        self.play(ann=9)
+        self.assertNotIn("code", self.submit(self.board, "bob", 8, run=self.do("POST /runs", {"user": "bob"})["ticket"]))
+        self.next_day()
+        self.do("PUT /hidden/ann")
+        self.assertEqual(self.claim_all("bob", "once"), "claims_held")
+
     def test_a_partial_restore_announces_no_second_result(self):
         self.start("again", **RACE)
         self.score({"track": "alps"}, ann=2)

@@ -153,6 +153,10 @@ extension Route: CustomTestStringConvertible {
             method: .put, path: "/v1/leaderboards/race/tournament/players/ann/attempts?extra=1", needs: .admin,
             success: 404),
         Row(method: .get, path: "/v1/leaderboards/race/rewards?window=w", needs: .read, success: 404),
+        Row(method: .get, path: "/v1/leaderboards/race/winners?window=w", needs: .read, success: 404),
+        Row(
+            method: .post, path: "/v1/leaderboards/race/winners/ann/claim?window=w&season=s", needs: .write,
+            success: 422, foreign: "missing_field"),
         Row(
             method: .post, path: "/v1/leaderboards/race/rewards/ann/claim?window=w&season=s", needs: .write,
             success: 404),

@@ -22,7 +22,7 @@ package struct EventQuery: Hashable, Sendable {
     package var after = EventPlace.start
     /// Only events from then on.
     package var since: Timestamp?
-    /// Only these types; `EventType.listed` if empty.
+    /// Only these types; `EventType.listedByDefault` if empty.
     package var types: Set<EventType> = []
     package var leaderboard: String?
     /// As in `EventDocument`.

@@ -92,7 +92,8 @@ package final class BoardPages: Site {
         let isReversed = try await service.isShownReversed(description)
         // Only a cohort depends on the player.
         let player = description.definition.cohortWindow == nil ? nil : try await findable(user, on: key)
-        return (project.id, key, try await ranking(of: board, description, choice, for: player), isReversed)
+        let shown = try await ranking(of: board, description, choice, for: player)
+        return (project.id, key, shown, isReversed)
     }
 
     private func demonstrate(_ parts: [String], _ visitor: SiteVisitor) async throws -> SitePage? {

@@ -197,9 +197,8 @@ struct ChatReporter {
         guard let result = ranking.rewardScope.isOnLevels ? try await result(in: ranking) : whole else { return nil }
         let hasCohorts = result.places.contains { $0.cohort != nil }
         let places = hasCohorts ? result.places.filter { $0.rank == 1 } : result.places
-        let (found, isComplete) = (
-            try await names.publicNames(of: places.map(\.user), in: key.project), result.next == nil
-        )
+        let found = try await names.publicNames(of: places.map(\.user), in: key.project)
+        let isComplete = result.next == nil
         if ranking.isStandings { return .totals(places, names: found, isComplete: isComplete) }
         return hasCohorts
             ? .cohorts(winners: places, names: found, isComplete: isComplete)

@@ -129,10 +129,9 @@ class Day:
 
     def see_winners(self) -> None:
         self.user.follow("Winners and results")
-        self.user.follow("Winners")
         # A season closes a moment after it ends.
         eventually(lambda: self.page.reload() and re.search("settled|on hold", self.page.locator("h1").inner_text()))
-        champions = self.page.get_by_role("row").filter(has_text="champion")
+        champions = self.page.locator("table.winners").get_by_role("row").filter(has_text="champion")
         names = champions.locator("th bdi").all_inner_texts()
         assert names == [PLAYERS[0], PLAYERS[28]], self.page.locator("main").inner_text()
         self.user.read("750 coins")

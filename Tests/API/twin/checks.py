@@ -102,7 +102,9 @@ class Checks(Attachments):
         """Waits for the history, which lags."""
         self.board.journal.events = [event for event in self.board.journal.events if event.type not in self.without]
         self.catch_up("due_work", "feed")
-        self.wait_until(lambda: self.board.journal.difference(self.pages("GET /v1/events", "events", leaderboard=self.name)))
+        self.wait_until(lambda: self.board.journal.difference(
+            self.pages("GET /v1/events", "events", leaderboard=self.name)
+            + self.pages("GET /v1/events", "events", leaderboard=self.name, type="result.settled")))
 
     def check_settled(self) -> None:
         """A result settles within a second of losing its last open review."""

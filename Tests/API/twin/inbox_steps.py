@@ -104,7 +104,9 @@ class InboxSteps(FriendSteps):
             return each.rival, max(times, default=None)
 
         pairs = {(identity(each), each.index) for each in news}
-        if not len(pairs) == len(dict(pairs)) == len(items):
+        # The scores of a batch have the same time, and differ in their cars.
+        cars = {score: {each.ranking.car for each in news if identity(each) == score} - {None} for score, _ in pairs}
+        if not len(pairs) == sum(len(each) or 1 for each in cars.values()) == len(items):
             raise MismatchError(f"{request} hasn't one item for each rival and score: {sorted(pairs, key=str)} in {brief(items)}")
         for index, item in enumerate(items):
             merged = [each for each in news if each.index == index]

@@ -104,7 +104,7 @@ class WinnerSteps(Checks):
         if rule := board.clan_rules(season).get(name):
             # Such a row can't say that it has no visible members.
             rows = [{"user": group["group"], "rank": group["rank"], "score": group["score"], "updated_at": None,
-                     **({"members": group["members"]} if group["members"] else {})} for group in View(board, table, season).groups(rule)]
+                     "members": group["members"]} for group in View(board, table, season).groups(rule)]
             return rows, row_of(table.values[user].get(rule["dimension"], ""), rows) if user and user in table.entries else None
         view = View(board, table, season, name if ":" in name else None)
         rows = Standings(board, season).seen_by(user) if name == "standings" else view.rows(user)

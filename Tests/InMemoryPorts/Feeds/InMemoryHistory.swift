@@ -229,7 +229,7 @@ extension InMemoryHistory: PublicationStore {
 extension EventQuery {
     /// Whether it asks for an event of the project.
     fileprivate func matches(_ event: EventDocument) -> Bool {
-        (types.isEmpty ? EventType.listed.contains(event.type) : types.contains(event.type))
+        (types.isEmpty ? EventType.listedByDefault.contains(event.type) : types.contains(event.type))
             && (leaderboard.map { $0 == event.leaderboard } ?? true)
             && (user.map { $0 == event.user } ?? true) && (since.map { $0 <= event.at } ?? true)
     }

@@ -252,6 +252,7 @@ struct MessageTests {
                 "transaction-step", "transaction-decision", "hidden-among", "player-describe", "player-seasons",
                 "player-page", "player-entries", "player-distribution", "player-search-score", "player-search-range",
                 "player-search-histogram", "player-search-tiers", "player-groups", "player-rewards",
+                "winners", "player-winners", "result-preview", "held-results", "cohort", "player-cohort",
             ])
     }
 

@@ -46,7 +46,7 @@ struct ResultTests {
 
         var (places, boards) = (RecordPlaces(), FeedBoards())
         let stable = try places.events(of: harness.payloads, &boards).filter { $0.id.seasonIdentity != nil }
-        #expect(stable.map(\.type) == (isNew ? [.seasonClosed, .seasonSettled] : []))
+        #expect(stable.map(\.type) == (isNew ? [.seasonClosed, .seasonSettled, .resultSettled] : []))
 
         harness.checkpoint()
         try harness.restart()

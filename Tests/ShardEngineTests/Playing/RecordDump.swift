@@ -60,6 +60,11 @@ struct RecordDump {
             let season = [try reader.readOptionalString(), try reader.readOptionalString()].compactMap(\.self)
             return (["\(user) leads \(name)"] + season).joined(separator: " ")
         }
+        if tag == 127 {
+            let (name, _) = (names[UInt64(try reader.read(UInt32.self))]!, try reader.readRun())
+            let result = try SettledResult(from: &reader)
+            return "result of \(name) \(result.season.window) \(result.season.season): \(result.winners.count) winners"
+        }
         let number = try reader.readVarint()
         switch tag {
         case 1:

@@ -175,7 +175,7 @@ extension EventQuery {
 
     /// The parameters of `EventStatements.page`.
     fileprivate func values(_ place: EventPlace, _ end: EventPlace, _ limit: Int) -> [SQLValue] {
-        var letters = (types.isEmpty ? EventType.listed : Array(types)).map { String($0.rawValue) }
+        var letters = (types.isEmpty ? EventType.listedByDefault : Array(types)).map { String($0.rawValue) }
         while letters.count < EventType.allCases.count { letters.append(letters[0]) }
         return range(place) + [.integer(end.turn), .integer(end.number)] + letters.sorted().map(SQLValue.text)
             + [.text(leaderboard ?? ""), .integer(since?.milliseconds ?? .min), .count(limit)]

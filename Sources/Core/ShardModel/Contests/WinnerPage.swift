@@ -85,13 +85,15 @@ package struct WinnerPage: Hashable, FieldCoded {
     package var wait: Wait?
     package var settlement: Settlement?
     package var winners: [Winner] = []
+    /// The prizes that are left out because they wait for a verdict.
+    package var withheldCount = 0
     package var next: Place?
 
     package init() {}
 
     package static let layout = Layout(Self.init).then(
         .optionalText(\.season), .value(\.state), .optional(\.wait), .optional(\.settlement), .value(\.winners),
-        .optional(\.next))
+        .count(\.withheldCount), .optional(\.next))
 }
 
 /// What `result.settled` says about a season.

@@ -90,6 +90,9 @@ package enum EventType: Character, CaseIterable, Sendable {
     /// The types in event lists. Reviews go only to webhooks, because reading them needs the `admin` scope.
     package static let listed = allCases.filter { $0 != .reviewOpened }
 
+    /// Those in a list that names no types. Its readers have each season's end already, in the older events.
+    package static let listedByDefault = listed.filter { $0 != .resultSettled }
+
     /// Subscribers get the types that came after 0.2.0 only if they ask for them. These have capital letters.
     package var isOptIn: Bool { rawValue < "a" }
 

@@ -63,8 +63,8 @@ package struct Entry: Sendable, Hashable {
     package var metadata: [UInt8]?
     /// Nil if it has no attachment.
     package var attachmentByteCount: Int?
-    /// 0 for a player. Otherwise the row is a clan, whose name is in `user`.
-    package var memberCount: UInt32 = 0
+    /// Nil for a player. Otherwise the row is a clan, whose name is in `user`.
+    package var memberCount: UInt32?
     /// Whether it is the clan of the player who was asked about.
     package var isOwnClan = false
 
@@ -76,7 +76,7 @@ package struct Entry: Sendable, Hashable {
         self.metadata = metadata
     }
 
-    package var isClan: Bool { memberCount > 0 }
+    package var isClan: Bool { memberCount != nil }
 
     /// Whether it is the row of the player who was asked about, or of their clan.
     package func isRow(of player: [UInt8]) -> Bool { isClan ? isOwnClan : user == player }
@@ -165,11 +165,11 @@ extension Entry: ByteCoded {
         if let display { writer.writeRun(display) }
         // Flag 2 adds the size of the attachment, and 4 a clan's members, as varints. 8 marks the own clan.
         let contents: UInt8 = (metadata == nil ? 0 : 1) | (attachmentByteCount == nil ? 0 : 2)
-        let clan: UInt8 = (memberCount == 0 ? 0 : 4) | (isOwnClan ? 8 : 0)
+        let clan: UInt8 = (memberCount == nil ? 0 : 4) | (isOwnClan ? 8 : 0)
         writer.write(contents | clan)
         if let metadata { writer.writeRun(metadata) }
         if let attachmentByteCount { writer.writeCount(attachmentByteCount) }
-        if memberCount > 0 { writer.writeCount(Int(memberCount)) }
+        if let memberCount { writer.writeCount(Int(memberCount)) }
     }
 
     package init(from reader: inout ByteReader) throws(ByteReader.Problem) {

@@ -69,8 +69,7 @@ extension LeaderboardService {
         for _ in 1..<64 {
             guard let next = page.value.next, case let rest = limit - page.value.winners.count, rest > 0 else { break }
             let step = try await answer(WinnersQuestion(key: key, board: season, user: user, start: next, limit: rest))
-            page.value.winners += step.value.winners
-            page.value.next = step.value.next
+            page.value.append(step.value)
         }
         return page
     }
@@ -82,9 +81,7 @@ extension LeaderboardService {
         var page = try await winners(of: key, season, user: user, limit: 1000)
         let season = BoardSelector(window: season.window, season: page.value.season)
         while let next = page.value.next {
-            let more = try await winners(of: key, season, user: user, from: next, limit: 1000).value
-            page.value.winners += more.winners
-            page.value.next = more.next
+            page.value.append(try await winners(of: key, season, user: user, from: next, limit: 1000).value)
         }
         return page
     }
@@ -116,5 +113,13 @@ extension LeaderboardService {
     /// Loads the leaderboard if it is on disk. Nil if none of its results is held.
     package func heldResults(of key: LeaderboardKey) async throws(ServiceError) -> HeldResults? {
         try await answer(HeldResultsQuestion(key: key)).value.first { $0.leaderboard == key && !$0.seasons.isEmpty }
+    }
+}
+
+extension WinnerPage {
+    fileprivate mutating func append(_ later: WinnerPage) {
+        winners += later.winners
+        withheldCount += later.withheldCount
+        next = later.next
     }
 }

@@ -283,7 +283,7 @@ struct LeaderboardPage: DashboardPage {
             let rank = entry.rank.number
             let place: HTML = rank <= 3 ? "<span class=\"medal m\(rank)\">\(rank)</span>" : "\(Words.number(rank))"
             let when =
-                entry.isClan ? Words.number(Int(entry.memberCount)) : entry.updatedAt.map { Words.ago($0, now) } ?? ""
+                entry.memberCount.map { Words.number(Int($0)) } ?? entry.updatedAt.map { Words.ago($0, now) } ?? ""
             return """
                 <tr class="\((entry.isClan ? entry.isOwnClan : name == wanted) ? "own" : "")"><td class="place">\(place)</td><th scope="row">\(link(to: entry, in: summary))</th>\
                 <td class="num score">\(format.cell(entry.score, isTotal: board.isStandings))\(attachmentLink(entry))\(levelNote(entry))</td><td class="num extra soft gap">\(gap ?? (rank == 1 ? "leads" : ""))</td>\

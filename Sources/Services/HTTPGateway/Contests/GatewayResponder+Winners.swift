@@ -70,9 +70,12 @@ extension GatewayResponder {
         switch found.value.state {
         case .running, .ended: throw Problem(Refusal.objection(.seasonNotFinal))
         case .held: throw Problem(Refusal.objection(.claimsHeld))
-        case .settled: if found.value.winners.isEmpty { throw Problem(Refusal.objection(.noReward)) }
+        case .settled:
+            if found.value.winners.count + found.value.withheldCount == 0 {
+                throw Problem(Refusal.objection(.noReward))
+            }
         }
-        var (claimed, heldCount, position) = ([WinnerPage.Winner](), 0, found.position)
+        var (claimed, heldCount, position) = ([WinnerPage.Winner](), found.value.withheldCount, found.position)
         for var prize in found.value.winners {
             let request = ClaimRequest(
                 key, season.selecting(prize.claim.reward.scope), user: user, requestKey: requestKey)

@@ -107,7 +107,7 @@ extension JSONWriter {
         if let details = entry.details { members(of: details) }
         score(entry.score)
         if let display = entry.display { member("display", display) }
-        if entry.isClan { member("members", Int(entry.memberCount)) }
+        if let count = entry.memberCount { member("members", Int(count)) }
         member("updated_at", entry.updatedAt)
         if let count = entry.attachmentByteCount { member("attachment_bytes", count) }
         guard options.metadata else { return }

@@ -53,7 +53,7 @@ struct InboxPage {
             var time: Timestamp?
         }
         let all = steps.flatMap { step in step.news.overtakings.map { (id: step.key.id, news: $0) } }
-        var (items, indices, latest) = ([InboxItem](), [Identity: Int](), [Identity: Timestamp]())
+        var (items, indices, latest) = ([InboxItem](), [Identity: [Int]](), [Identity: Timestamp]())
         for (id, news) in all.filter({ $0.news.ranking.name != .standings })
             + all.filter({ $0.news.ranking.name == .standings })
         {
@@ -61,10 +61,10 @@ struct InboxPage {
             var score = rival
             score.time = news.ranking.name == .standings ? latest[rival] : news.rival.updatedAt
             if let time = score.time { latest[rival] = max(time, latest[rival] ?? time) }
-            if let index = indices[score] {
+            if let index = indices[score]?.first(where: { items[$0].admits(news.ranking) }) {
                 items[index].rankings.append(news)
             } else {
-                indices[score] = items.count
+                indices[score, default: []].append(items.count)
                 items.append(InboxItem(leaderboard: id, rankings: [news]))
             }
         }
@@ -87,6 +87,11 @@ struct InboxPage {
 private struct InboxItem {
     let leaderboard: String
     var rankings: [InboxNews.Overtaking]
+
+    /// The scores of a batch have the same time, but one score has only one level of a dimension.
+    func admits(_ ranking: WatchedRanking) -> Bool {
+        !rankings.contains { $0.ranking.dimension == ranking.dimension && $0.ranking.value != ranking.value }
+    }
 
     /// The ranking that the item's own fields describe: a lost record if there is one, and rather one of scores.
     var chief: InboxNews.Overtaking {

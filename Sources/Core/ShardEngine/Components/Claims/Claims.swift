@@ -28,6 +28,10 @@ extension Leaderboard {
         self[slot.note.upgrades(of: user, in: scope)] ?? []
     }
 
+    func hasClaims(in slot: SeasonSlot) -> Bool {
+        hasNotes && members.notes.contains(prefix: slot.note.claimPrefixes[0])
+    }
+
     /// Of all claims and upgrades of a season. 0 if there are none.
     func claimsChecksum(of slot: SeasonSlot) -> UInt64 {
         var sum: UInt64 = 0

@@ -45,7 +45,8 @@ extension Results {
         }
         // The note would keep a small leaderboard from folding, so most never get one.
         let hasRoom = record.hasRoom(for: record.reservedByteCount + record.room.closingByteCountMax)
-        if !whole.form.hasLevels, hasRoom, announceResult(ofSeasonAt: index, in: whole, &record) { return }
+        let needsLevels = whole.mainScope(of: slot)?.isOnLevels == true || whole.rewards(of: slot).involveLevels
+        if !needsLevels, hasRoom, announceResult(ofSeasonAt: index, in: whole, &record) { return }
         shard.setNote(Note.conclusion(of: slot.note), slot.name.encoded, in: whole, &record)
     }
 
@@ -110,8 +111,9 @@ extension Results {
                 first: first ?? []))
         result.mainRanking = whole.mainRanking(of: slot)
         if let table = main?.clans { result.clans = table.clans(at: podium).compactMap(table.row) }
-        let page = list(index, of: whole, user: nil, from: .init(), SettledResult.winnerCountMax, at: now)
-        (result.winners, result.hasMoreWinners) = (page.winners, page.next != nil)
+        var page = WinnerPage()
+        let next = list(index, of: whole, user: nil, from: .init(), SettledResult.winnerCountMax, at: now, into: &page)
+        (result.winners, result.hasMoreWinners) = (page.winners, next != nil || page.withheldCount > 0)
         return result
     }
 }

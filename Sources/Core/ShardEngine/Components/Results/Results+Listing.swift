@@ -6,6 +6,8 @@ extension Results {
     /// How many rankings with rewards one step visits, and how many rows and levels it may look at in vain.
     private static let rankingCountMax = 32
     private static let missCountMax = 4096
+    /// How far behind the last winner a player who has claimed is still found. An unban can move them there.
+    private static let displacementMax = 100
 
     /// The next pieces to load for `winners`.
     package func missing(
@@ -27,43 +29,46 @@ extension Results {
         (page.state, page.wait) = selected.progress
         guard let index = selected.index, let slot = selected.slot else { return page }
         if page.state == .settled { page.settlement = selected.leaderboard[slot.note.result]?.settlement }
-        (page.winners, page.next) = list(index, of: selected.leaderboard, user: user, from: start, limit, at: now)
+        let next = list(index, of: selected.leaderboard, user: user, from: start, limit, at: now, into: &page)
+        page.next = next
         return page
     }
 
+    /// Adds winners to a page, and returns where the next begins.
     func list(
         _ index: Int, of whole: Leaderboard, user: [UInt8]?, from start: WinnerPage.Place, _ limit: Int,
-        at now: Timestamp
-    ) -> (winners: [WinnerPage.Winner], next: WinnerPage.Place?) {
+        at now: Timestamp, into page: inout WinnerPage
+    ) -> WinnerPage.Place? {
         let slot = whole.seasons[index]
         let (scopes, next) = rankings(of: slot, in: whole, from: start)
-        var (found, missCount) = ([WinnerPage.Winner](), 0)
+        let slack = whole.hasClaims(in: slot) ? Self.displacementMax : 0
+        var missCount = 0
         for (scope, first) in scopes {
-            guard shard.missing(for: whole.key, slot.selector(scope), now: now).isEmpty else { return (found, first) }
+            guard shard.missing(for: whole.key, slot.selector(scope), now: now).isEmpty else { return first }
             guard let winners = winners(of: scope, inSeasonAt: index, of: whole, at: now) else { continue }
-            if let user {
-                guard let prize = winners.prize(of: user) else { continue }
-                if found.count == limit { return (found, first) }
-                found.append(prize)
-                continue
-            }
-            var place = first
-            while winners.mayHaveWinners(fromSection: place.section) {
-                if missCount == Self.missCountMax { return (found, place) }
+            var (place, gap) = (first, 0)
+            while user != nil || winners.mayHaveWinners(fromSection: place.section, slack: slack / 10) {
+                // Not within a gap, which the next step would begin again.
+                if missCount >= Self.missCountMax, gap == 0 { return place }
                 let withheldCount = winners.withheldCount
-                let user = winners.users(inSection: place.section, at: place.row..<place.row + 1).first
-                if let prize = user.flatMap(winners.prize) {
-                    if found.count == limit { return (found, place) }
-                    found.append(prize)
-                } else {
+                let player = user ?? winners.users(inSection: place.section, at: place.row..<place.row + 1).first
+                if let prize = player.flatMap(winners.prize) {
+                    if page.winners.count == limit { return place }
+                    page.winners.append(prize)
+                    gap = 0
+                } else if winners.withheldCount > withheldCount {
+                    page.withheldCount += 1
                     missCount += 1
-                    // Nobody wins after somebody who doesn't.
-                    if winners.withheldCount == withheldCount { (place.section, place.row) = (place.section + 1, -1) }
+                } else {
+                    // Nobody earns a prize after somebody who doesn't.
+                    (missCount, gap) = (missCount + 1, gap + 1)
+                    if player == nil || gap > slack { (place.section, place.row, gap) = (place.section + 1, -1, 0) }
                 }
+                if user != nil { break }
                 place.row += 1
             }
         }
-        return (found, next)
+        return next
     }
 
     func missing(

@@ -42,12 +42,15 @@ final class Winners {
     }
 
     /// Whether a section or any after it may have winners.
-    func mayHaveWinners(fromSection section: Int) -> Bool {
+    ///
+    /// - Parameter slack: how many ranks a clan may have lost since its members claimed
+    func mayHaveWinners(fromSection section: Int, slack: Int) -> Bool {
         guard section < sectionCount else { return false }
         guard let clans, let rank = clans.clans(at: section..<section + 1).first.flatMap(clans.row)?.rank else {
             return true
         }
-        return rewards.contains { $0.reaches(Rank(rank), ahead: rank - 1, of: clans.count, league: nil) }
+        let ahead = max(rank - 1 - slack, 0)
+        return rewards.contains { $0.reaches(Rank(ahead + 1), ahead: ahead, of: clans.count, league: nil) }
     }
 
     /// The visible players at some offsets of the whole ranking, and whether more follow.

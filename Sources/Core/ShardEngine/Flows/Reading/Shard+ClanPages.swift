@@ -53,8 +53,7 @@ extension ClanTable {
     fileprivate func entry(of clan: UInt32, isOwn: Bool, in leaderboard: Leaderboard) -> Entry? {
         guard let row = row(of: clan) else { return nil }
         var entry = Entry(rank: Rank(row.rank), user: row.name, score: row.score, updatedAt: nil, metadata: nil)
-        // A clan whose members were all erased keeps its place in a closed season.
-        (entry.memberCount, entry.isOwnClan) = (UInt32(max(row.memberCount, 1)), isOwn)
+        (entry.memberCount, entry.isOwnClan) = (UInt32(row.memberCount), isOwn)
         entry.display = leaderboard.form.definition.display(of: row.score)
         return entry
     }

@@ -175,7 +175,7 @@ extension Board {
         entry.updatedAt = updateTime(of: slot)
         members.copyName(of: member(of: slot), to: &entry.user)
         entry.score = score(of: slot, key: key)
-        (entry.name, entry.memberCount) = (nil, 0)
+        (entry.name, entry.memberCount) = (nil, nil)
         if entry.details != nil { entry.details = nil }
         if entry.display != nil { entry.display = nil }
         entry.metadata = hasMetadata ? metadata(of: slot) : nil

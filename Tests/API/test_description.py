@@ -48,7 +48,7 @@ class Description(Stage):
             operation, headers = OPERATIONS[name], {"Authorization": f"Bearer {self.key}", "Idempotency-Key": "all"}
             answer = Request(operation.method, f"/v1/{target}", headers, None).send(self.port)
             self.assertEqual((answer.status, list(gaps(operation, answer))), (200, []), f"{target}: {answer}")
-            return answer.documents()[0]
+            return dict(answer.documents()[0])
 
         World(self).renew()
         for board, name, resolved in [("cup", "main", "clans"), ("cup", "cohort", "cohort:1"), ("laps", "main", "standings")]:

@@ -21,7 +21,8 @@ BOARD = "/v1/leaderboards/{id}"
 CLOSED = "window=week&season=2031-W10"
 SCORE = {"leaderboard": "{id}", "user": "{user}", "score": 1}
 # The queries that reads need.
-QUERIES = {f"{BOARD}/tiers": "ranks=1", "/v1/live": "board={id}"} | {f"{BOARD}/{name}": CLOSED for name in ("rewards", "result", "winners")}
+QUERIES = {f"{BOARD}/tiers": "ranks=1", "/v1/live": "board={id}", "/b/{slug}/live": "ranking=scores",
+           **{f"{BOARD}/{name}": CLOSED for name in ("rewards", "result", "winners")}}
 # In an order in which each has an effect, or finds the guest's claim or seat.
 WRITES = [
     ("POST /v1/players/{user}/inbox/read", {"receipt": "{receipt}"}),

@@ -39,7 +39,8 @@ extension FakeService {
                 return NameLookup()
             }
         case is StrikesQuestion: answer = try await describe(question.key).map { _ in [PlayerScore]() }
-        case is LevelsQuestion, is RunsQuestion, is RunQuestion: throw await noContest(in: question.key)
+        case is LevelsQuestion, is RunsQuestion, is RunQuestion, is WinnersQuestion:
+            throw await noContest(in: question.key)
         case is ReceiptQuestion, is ResultQuestion, is ErasedPlacesQuestion, is RewardQuestion, is GroupQuestion:
             throw await noContest(in: question.key)
         case is ProfileQuestion, is ProfileSearchQuestion, is ReviewsQuestion, is ReviewedBoardsQuestion,

@@ -178,7 +178,8 @@ struct EntryExpiryTests {
         harness.commit()
         var (places, boards) = (RecordPlaces(), FeedBoards())
         let events = try places.events(of: harness.payloads, &boards)
-        guard case .seasonClosed(let end)? = events.last?.content, let first = end.first else {
+        let closing = events.last { $0.type == .seasonClosed }
+        guard case .seasonClosed(let end)? = closing?.content, let first = end.first else {
             Issue.record("no season has ended")
             return
         }

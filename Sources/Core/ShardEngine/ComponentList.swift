@@ -3,12 +3,12 @@ import ShardModel
 /// The one place that knows all components. The kernel sees only what `ComponentList` and its hooks declare.
 enum Components: ComponentList {
     /// An erasure keeps a player's places in results before it removes their reviews. A transaction refuses a level clear
-    /// before that drops a draft. Terms go after a closing has copied them. `Results` announces the winners, so the
-    /// rules of clans and any hold that begins with a closing must precede it.
+    /// before that drops a draft. Terms go after a closing has copied them. A hold that begins with a closing must precede
+    /// `Results`, which announces the winners.
     static let all: [any ShardComponent.Type] = [
         RedisValues.self, CrossShardTransactions.self, IdempotencyKeys.self, Uploads.self, Adoptions.self, Bans.self,
-        Levels.self, Tournaments.self, Strikes.self, OverallStandings.self, KeptPlaces.self, Groups.self,
-        Results.self, Claims.self, Reviews.self,
+        Levels.self, Tournaments.self, Strikes.self, OverallStandings.self, KeptPlaces.self, Results.self, Claims.self,
+        Groups.self, Reviews.self,
         Attachments.self, AtomicSubmissions.self, Drafts.self, Exports.self, Profiles.self, PlayerAccounts.self,
         Tombstones.self, ErasureLog.self, Trash.self, DimensionValues.self, ErasureFences.self, LargeSnapshots.self,
         Follows.self, Circles.self, Inboxes.self, VerifiedRuns.self, RunTickets.self,

@@ -11,6 +11,28 @@ struct GoldenBytesTests {
         #expect(try StoredExamples.written().payloads == RecordedLog("every-operation-revision-3").payloads)
     }
 
+    @Test("A season's result, a main ranking and a clan's reward keep their bytes")
+    func results() throws {
+        var reward = Reward(name: "w", window: "d")
+        (reward.rank, reward.clans) = (1, "c")
+        var contest = Contest()
+        (contest.rewards, contest.mainRanking) = ([reward], .standings)
+        let rewardBytes = "0177" + "0164" + "02" + "00" + "04" + "00" + "0000" + "020163"
+        #expect(
+            StoredExamples.hex(contest.encoded) == "0000" + "20" + "01" + rewardBytes + "00" + "097374616e64696e6773")
+        #expect(try Contest.decode(contest.encoded) == contest)
+
+        let settlement = Settlement(at: Timestamp(milliseconds: 1), cause: .reviews)
+        var result = SettledResult(
+            season: SettledSeason(window: "d", season: "s", settlement, playerCount: 2, first: []))
+        result.mainRanking = .clans(by: "clan")
+        result.winners = [WinnerPage.Winner(user: [0x61], claim: Claim(reward: reward, rank: 1))]
+        let season = "0164" + "0173" + "0100000000000000" + "01" + "02" + "00"
+        let winner = "0161" + rewardBytes + "010000" + "00000000"
+        #expect(StoredExamples.hex(result.encoded) == season + "0105636c616e73" + "00" + "01" + winner + "00")
+        #expect(try SettledResult.decode(result.encoded) == result)
+    }
+
     @Test("Records of older versions replay to the same state")
     func replay() throws {
         let harness = try StoredExamples.harness()

@@ -26,6 +26,8 @@ enum StoredExamples {
     /// Runs the commands behind those records.
     static func written() throws -> ShardHarness {
         let harness = ShardHarness(at: Timestamp(seconds: 1_792_929_600))
+        // As beside a node of the last release.
+        harness.shard.limitWrites(toRevision: 3)
         func commit() {
             harness.commit()
             harness.now = harness.now.advanced(by: .seconds(1))

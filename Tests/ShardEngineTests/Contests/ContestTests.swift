@@ -107,6 +107,7 @@ struct ContestTests {
     @Test("Rules, terms, notes, claims and memberships are stored as they always were")
     func bytes() throws {
         let (harness, ann) = (Examples.harness(Self.definition), Array("ann".utf8))
+        harness.shard.limitWrites(toRevision: 3)
         var batch = SubmissionBatch([Entrant(user: "ann", score: [.integer(5)])])
         var submission = batch.submissions[0]
         batch.changeTerms(of: &submission) {

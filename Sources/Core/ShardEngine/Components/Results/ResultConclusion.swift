@@ -1,7 +1,7 @@
 package import Leaderboards
 package import ShardModel
 
-/// Makes the `result.settled` of the seasons that couldn't have it at once, because it needs levels or more room.
+/// Makes the `result.settled` of the seasons that couldn't have it at once, because it needs levels, clans or room.
 struct ResultConclusion: TimedWork {
     let shard: Shard
 
@@ -45,8 +45,11 @@ extension Results {
         }
         // The note would keep a small leaderboard from folding, so most never get one.
         let hasRoom = record.hasRoom(for: record.reservedByteCount + record.room.closingByteCountMax)
-        let needsLevels = whole.mainScope(of: slot)?.isOnLevels == true || whole.rewards(of: slot).involveLevels
-        if !needsLevels, hasRoom, announceResult(ofSeasonAt: index, in: whole, &record) { return }
+        // Levels may be on disk, and the rules of clans are stored later in a closing.
+        let scopes = whole.rewards(of: slot).map(\.scope) + [whole.mainScope(of: slot) ?? .leaderboard]
+        if scopes.allSatisfy({ $0 == .leaderboard }), hasRoom, announceResult(ofSeasonAt: index, in: whole, &record) {
+            return
+        }
         shard.setNote(Note.conclusion(of: slot.note), slot.name.encoded, in: whole, &record)
     }
 

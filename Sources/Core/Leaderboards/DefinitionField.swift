@@ -8,6 +8,7 @@ package enum DefinitionField: String, CaseIterable, Sendable {
     case claimHold = "hold_claims"
     case groups, standings, runs
     case mainRanking = "main_ranking"
+    case rankingsOff = "rankings_off"
 
     /// A stored property of a definition.
     package struct Property {
@@ -44,6 +45,7 @@ package enum DefinitionField: String, CaseIterable, Sendable {
         case .standings: [Property(\.contest.standings)]
         case .runs: [Property(\.contest.runs)]
         case .mainRanking: [Property(\.contest.mainRanking)]
+        case .rankingsOff: [Property(\.contest.rankingsOff)]
         }
     }
 

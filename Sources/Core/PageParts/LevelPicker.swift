@@ -6,10 +6,12 @@ package struct LevelPicker: Sendable {
     /// One for each run dimension.
     private let pages: [LevelPage]
     private let hasStandings: Bool
+    private let hasMix: Bool
     private let board: BoardSelector
 
     package init(_ pages: [LevelPage], of definition: LeaderboardDefinition, showing board: BoardSelector) {
         (self.pages, hasStandings, self.board) = (pages, definition.contest.standings != nil, board)
+        hasMix = !definition.contest.rankingsOff.contains(.scores)
     }
 
     /// Nil unless the ranking is that of a known level.
@@ -25,7 +27,7 @@ package struct LevelPicker: Sendable {
     package func form(to path: String, keeping fields: [HTML], prefix: String?) -> HTML? {
         if pages.isEmpty { return nil }
         let noun = pages.count == 1 ? pages[0].dimension : "level"
-        var options = [option(BoardSelector(), "Any \(noun)")]
+        var options = hasMix ? [option(BoardSelector(), "Any \(noun)")] : []
         if hasStandings { options.insert(option(board.standings, "Overall standings"), at: 0) }
         for page in pages {
             var own: [HTML] = page.rows.map(\.level).map { level in
@@ -68,11 +70,6 @@ extension BoardSelector {
 }
 
 extension LeaderboardDefinition {
-    /// Whether a ranking is a level's or the overall standings.
-    package func isOnLevels(_ board: BoardSelector) -> Bool {
-        board.isStandings ? contest.standings != nil : runDimensions.contains(board.dimension ?? "")
-    }
-
     /// The definition by which the first column of a ranking is formatted. Points aren't times, for example.
     package func scoring(of page: Page, in board: BoardSelector) -> Self {
         guard board.isStandings, page.columns.first == "points" else { return self }

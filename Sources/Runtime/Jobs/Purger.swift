@@ -100,10 +100,11 @@ package struct Purger: Sendable {
         repeat {
             let boards = try await service.list(project: project, after: last, limit: Self.pageCount)
             for board in boards where !board.definition.isPlainSet || adoptions.adoption(of: board.key.id) != nil {
+                let players = board.definition.readable(BoardSelector())
                 for offset in stride(from: 0, to: board.entryCount, by: Self.pageCount) {
                     try Task.checkCancellation()
                     let page = try await service.page(
-                        board.key, BoardSelector(), .from(offset: offset, limit: Self.pageCount), ReadOptions())
+                        board.key, players, .from(offset: offset, limit: Self.pageCount), ReadOptions())
                     try await history.removeActivity(of: page.value.entries.map(\.user), in: project)
                 }
             }

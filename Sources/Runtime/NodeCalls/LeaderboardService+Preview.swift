@@ -23,7 +23,8 @@ extension LeaderboardService {
             let known = fitting.isEmpty ? all : fitting
             chosen = known.first { $0.definition.usualBoard.window != nil } ?? known.first
         }
-        guard let key = chosen?.key, let board = chosen?.definition.usualBoard else { return nil }
+        guard let key = chosen?.key, let definition = chosen?.definition else { return nil }
+        let board = definition.usualBoard
         func event(_ type: EventType, _ content: FeedEvent.Content) -> EventDocument {
             let id = EventID(shard: ShardID(0), record: 0, operation: 0, type: type, board: 0, chain: 0)
             return EventDocument(FeedEvent(id: id, at: now, key: key, content: content))
@@ -32,10 +33,10 @@ extension LeaderboardService {
             return event(.resultSettled, .resultSettled(try await resultPreview(of: key, board)))
         }
         let request = PageRequest.from(offset: 0, limit: FeedEvent.End.firstCountMax)
-        let page = try await self.page(key, board, request, ReadOptions()).value
+        let page = try await self.page(key, definition.readable(board), request, ReadOptions()).value
         let end = FeedEvent.End(
             window: board.window ?? "all-time", season: page.season ?? "test", entryCount: page.total, content: .zero,
-            first: page.entries)
+            first: definition.isOff(board) ? [] : page.entries)
         return event(.seasonClosed, .seasonClosed(end))
     }
 }

@@ -12,6 +12,7 @@ extension ScoreJudge {
         }
         self.init(rules, column: found.definition.columns[0])
         runDimensions = found.definition.dimensions.filter { found.definition.runDimensions.contains($0) }
+        window = found.definition.longestBoard.window
     }
 
     /// Asks what it takes to be in the best tenth now, if a rule needs it.
@@ -19,7 +20,7 @@ extension ScoreJudge {
         from service: any LeaderboardService, _ key: LeaderboardKey
     ) async throws(ServiceError) {
         guard rules.contains(where: { $0.kind == .outlier }) else { return }
-        bestTenth = try await Self.cutoff(of: BoardSelector(), from: service, key)
+        bestTenth = try await Self.cutoff(of: BoardSelector(window: window), from: service, key)
     }
 
     /// The same for the levels of a score, unless they are known.
@@ -28,8 +29,7 @@ extension ScoreJudge {
     ) async throws(ServiceError) {
         guard hasLevels, rules.contains(where: { $0.kind == .outlier }) else { return }
         for level in Self.levels(of: event) where levelCutoffs[level] == nil {
-            var board = BoardSelector()
-            (board.dimension, board.value) = (level.name, level.value)
+            let board = BoardSelector(window: window, dimension: level.name, value: level.value)
             levelCutoffs[level] = try await Self.cutoff(of: board, from: service, key) ?? 0
         }
     }

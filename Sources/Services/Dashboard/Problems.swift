@@ -76,6 +76,7 @@ extension AdminProblem {
         case .objection(.tournamentFull): self.init(.notPossible, "The tournament is full.")
         case .objection(.noAttemptsLeft): self.init(.notPossible, "These players have used all their attempts.")
         case .objection(.unknownRun), .objection(.noRuns): self.init(.notFound, "This run no longer exists.")
+        case .objection(.rankingOff): self.init(.notFound, "This ranking is turned off.")
         case .objection(.runDecided): self.init(.notPossible, "This run already has a verdict, or has expired.")
         case .objection(.olderNodes):
             self.init(.notPossible, "This will be available once all nodes have been upgraded.")

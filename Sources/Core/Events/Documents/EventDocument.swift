@@ -232,6 +232,7 @@ extension JSONWriter {
         if !run.dimensions.isEmpty { member("dimensions", run.dimensions) }
         if let dimensions = run.runDimensions { member("run_dimensions", dimensions) }
         if let level = run.level { members(ofLevel: level) }
+        if !run.rankingsOff.isEmpty { array("rankings_off", run.rankingsOff.names) { $0.string($1) } }
         metadata(run.metadata)
     }
 

@@ -11,6 +11,7 @@ package struct Contest: Hashable, Sendable {
     package var runs: RunRule?
     /// Nil if it follows from the other rules.
     package var mainRanking: RankingName?
+    package var rankingsOff: RankingsOff = []
 
     package init() {}
 
@@ -27,6 +28,7 @@ package struct Contest: Hashable, Sendable {
         standings?.check(&check)
         runs?.check(&check)
         mainRanking?.check(&check)
+        rankingsOff.check(&check)
         return check.problems
     }
 }

@@ -96,5 +96,8 @@ extension LeaderboardDefinition {
     }
 
     /// The `LogRevision` that a node needs to read it.
-    package var logRevision: Int { contest.mainRanking != nil || contest.rewards.contains { $0.clans != nil } ? 4 : 3 }
+    package var logRevision: Int {
+        let hasClanReward = contest.rewards.contains { $0.clans != nil }
+        return contest.mainRanking != nil || !contest.rankingsOff.isEmpty || hasClanReward ? 4 : 3
+    }
 }

@@ -4,7 +4,8 @@ package import Leaderboards
 // Later options extend a flag, so rules without them keep their bytes and older versions reject rules with them:
 //
 //   contest     flag of the tournament, plus twice the claim hold, plus 8 if standings follow the groups,
-//               plus 16 if the rule of runs follows, plus 32 if the main ranking comes last
+//               plus 16 if the rule of runs follows, plus 32 if the main ranking follows,
+//               plus 64 if a byte comes last, whose lowest two bits are the rankings that are off
 //   tournament  flag for joining, plus 2 if it closes after its duration
 //   reward      flag of the league, plus 2 if a minimum score follows the prize, plus 4 if a scope comes last,
 //               which ends with u8 0, 1 for the standings, or 2 and the dimension of clans
@@ -13,7 +14,8 @@ package import Leaderboards
 extension Contest: ByteCoded {
     package func write(to writer: inout ByteWriter) {
         builds.write(to: &writer)
-        let extras: UInt8 = (standings == nil ? 0 : 4) | (runs == nil ? 0 : 8) | (mainRanking == nil ? 0 : 16)
+        var extras: UInt8 = (standings == nil ? 0 : 4) | (runs == nil ? 0 : 8) | (mainRanking == nil ? 0 : 16)
+        if !rankingsOff.isEmpty { extras |= 32 }
         writer.write(flag: tournament != nil, option: (claimHold?.rawValue ?? 0) | extras)
         tournament?.write(to: &writer)
         rewards.write(to: &writer)
@@ -21,12 +23,13 @@ extension Contest: ByteCoded {
         standings?.write(to: &writer)
         runs?.write(to: &writer)
         mainRanking?.write(to: &writer)
+        if !rankingsOff.isEmpty { writer.write(rankingsOff.rawValue) }
     }
 
     package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         self.init()
         builds = try reader.readValue()
-        let (hasTournament, option) = try reader.readFlag(optionMax: 31)
+        let (hasTournament, option) = try reader.readFlag(optionMax: 63)
         guard option & 3 <= ClaimHold.allCases.count else { throw .invalid("flag") }
         claimHold = ClaimHold(rawValue: option & 3)
         if hasTournament { tournament = try Tournament(from: &reader) }
@@ -35,6 +38,9 @@ extension Contest: ByteCoded {
         if option & 4 != 0 { standings = try StandingsRule(from: &reader) }
         if option & 8 != 0 { runs = try RunRule(from: &reader) }
         if option & 16 != 0 { mainRanking = try RankingName(from: &reader) }
+        guard option & 32 != 0 else { return }
+        rankingsOff = RankingsOff(rawValue: try reader.read())
+        guard 1...3 ~= rankingsOff.rawValue else { throw .invalid("rankings that are off") }
     }
 }
 

@@ -66,6 +66,7 @@ package struct FeedEvent: Hashable, Sendable {
         package var level: Dimension?
         package var build: String?
         package var override: SubmissionTerms.Override?
+        package var rankingsOff: RankingsOff = []
 
         package init(
             user: [UInt8], submitted: Score, reachedAt: Timestamp, outcome: SubmissionOutcome, metadata: [UInt8] = [],

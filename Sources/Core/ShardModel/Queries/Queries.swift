@@ -23,6 +23,9 @@ package struct BoardSelector: Sendable, Hashable {
     package func clans(by dimension: String) -> Self {
         Self(window: window, season: season, dimension: Self.clansDimension, value: dimension)
     }
+    /// Everybody who has played in the same season, even if the ranking of their scores is off. Not for clients.
+    package var players: Self { Self(window: window, season: season, value: Self.playersValue) }
+    private static let playersValue = ":players"
     /// Not valid names, so older nodes refuse them.
     private static let standingsDimension = ":standings"
     private static let clansDimension = ":clans"
@@ -43,6 +46,22 @@ package struct BoardSelector: Sendable, Hashable {
 extension LeaderboardDefinition {
     /// The ranking that people look at first: the current season, if there are any.
     package var usualBoard: BoardSelector { BoardSelector(window: windows.first { $0.snapshotsKept == nil }?.name) }
+
+    /// All-time, or else the current season if that is off.
+    package var longestBoard: BoardSelector { contest.rankingsOff.contains(.allTime) ? usualBoard : BoardSelector() }
+
+    /// Whether a ranking is a level's or the overall standings.
+    package func isOnLevels(_ board: BoardSelector) -> Bool {
+        board.isStandings ? contest.standings != nil : runDimensions.contains(board.dimension ?? "")
+    }
+
+    package func isOff(_ board: BoardSelector) -> Bool {
+        if contest.rankingsOff.isEmpty || board == board.players { return false }
+        return contest.rankingsOff.covers(window: board.window, isOnLevels: board.isStandings || isOnLevels(board))
+    }
+
+    /// The same ranking, or else its players if it is off.
+    package func readable(_ board: BoardSelector) -> BoardSelector { isOff(board) ? board.players : board }
 }
 
 /// One row of a ranking.

@@ -205,6 +205,7 @@ package enum Objection: UInt8, ByteCodedCase {
     case unknownContact, invalidCode, unknownCircle, notCircleOwner
     case noRuns = 120
     case runRequired, runInvalid, runExpired, runTooFast, runUsed, unknownRun, runDecided, runNotAtomic
+    case rankingOff
 }
 
 extension Submission {

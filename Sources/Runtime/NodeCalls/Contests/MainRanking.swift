@@ -50,7 +50,9 @@ extension LeaderboardService {
         let page = try await answer(LevelsQuestion(leaderboard.key, query, ReadOptions())).value
         let listed = leaderboard.definition.allowedValues[page.dimension]
         let first = page.rows.map(\.level).first { !$0.isRetired && listed?.contains($0.value) != false }
-        return season.selecting(first.map { .level(dimension: page.dimension, value: $0.value) } ?? .leaderboard)
+        if let first { return season.selecting(.level(dimension: page.dimension, value: first.value)) }
+        let isOff = leaderboard.definition.contest.rankingsOff.contains(.scores)
+        return season.selecting(isOff ? .level(dimension: page.dimension, value: "") : .leaderboard)
     }
 
     /// Nil unless the player has joined the season.

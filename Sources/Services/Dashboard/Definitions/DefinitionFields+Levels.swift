@@ -63,6 +63,27 @@ extension DefinitionFields {
         }
     }
 
+    func rankingsOff(of definition: inout LeaderboardDefinition) {
+        var off = definition.contest.rankingsOff
+        let offered: [(ranking: RankingsOff, field: String, label: String, exists: Bool)] = [
+            (.scores, "mix_off", "All levels mixed", !definition.runDimensions.isEmpty),
+            (.allTime, "all_time_off", "All time", !definition.windows.isEmpty),
+        ]
+        form.conditional {
+            form.card("Further rankings", "Turn off those that mean nothing in your game. Their entries are then free.")
+            {
+                offered.filter { $0.exists || off.contains($0.ranking) }.map { ranking, field, label, _ in
+                    var isOff = off.contains(ranking)
+                    form.toggle(field, label, &isOff, off: "on", on: "off")
+                    off = isOff ? off.union(ranking) : off.subtracting(ranking)
+                    return "\(label): \(isOff ? "off" : "on")"
+                }
+            }
+            return !off.isEmpty || offered.contains(where: \.exists)
+        }
+        definition.contest.rankingsOff = off
+    }
+
     func scope(_ reward: inout Reward, _ levels: References, hasStandings: Bool, clans: [String]) {
         if levels.isEmpty, clans.isEmpty, reward.scope == .leaderboard { return }
         var choices: [FormBinder.Choice<RewardScope>] = levels.map {

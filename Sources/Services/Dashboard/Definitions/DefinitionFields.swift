@@ -37,6 +37,7 @@ struct DefinitionFields {
             definition.dimensions.append(Tournament.cohortDimension)
         }
         mainRanking(of: &definition)
+        rankingsOff(of: &definition)
         submissions(&definition)
         runs(&definition.contest.runs, windows)
         retention(&definition.expiry, hasSeasons: !windows.isEmpty)

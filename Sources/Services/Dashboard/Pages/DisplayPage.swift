@@ -13,7 +13,7 @@ struct DisplayPage: DashboardPage {
     static func load(_ context: RequestContext) async throws -> any View {
         let description = try await context.leaderboard()
         guard !description.definition.isPlainSet,
-            let summary = try await context.summary(description, at: BoardSelector())
+            let summary = try await context.summary(description, at: description.definition.readable(BoardSelector()))
         else { throw AdminProblem.notFound }
         return Self(state: context.state, summary: summary)
     }

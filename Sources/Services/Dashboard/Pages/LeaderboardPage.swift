@@ -260,7 +260,9 @@ struct LeaderboardPage: DashboardPage {
         for other in definition.windows where other.name != window.name {
             tabs.append(tab(selection(window: other.name), Self.title(of: other), isCurrent: false))
         }
-        tabs.append(tab(selection(window: nil), "All time", isCurrent: board.window == nil))
+        if !definition.contest.rankingsOff.contains(.allTime) {
+            tabs.append(tab(selection(window: nil), "All time", isCurrent: board.window == nil))
+        }
         let rest: HTML? = page.nextReset.map(definition.realTime).flatMap { end in
             end <= now
                 ? nil

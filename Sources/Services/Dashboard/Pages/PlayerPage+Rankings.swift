@@ -9,7 +9,7 @@ import ShardModel
 extension PlayerPage {
     private static let trackCountMax = 50
 
-    /// All-time ranks in the overall standings, on the levels of the listed scores, and on the leaderboard's first levels.
+    /// The longest-lasting ranks in the overall standings, on the levels of the listed scores, and on the leaderboard's first levels.
     /// A ranking that is unavailable is left out.
     static func trackStandings(
         _ context: RequestContext, of user: [UInt8], on board: LeaderboardDescription?, _ list: ScoreList?
@@ -29,7 +29,9 @@ extension PlayerPage {
             $0.levelChoice < $1.levelChoice
         }
         if board.definition.contest.standings != nil { rankings.insert(BoardSelector().standings, at: 0) }
-        let found: [Standing?] = await rankings.concurrentMap { ranking in
+        let found: [Standing?] = await rankings.concurrentMap { level in
+            var ranking = level
+            ranking.window = board.definition.longestBoard.window
             guard let page = try? await context.page(of: board, ranking, .around(user: user, radius: 0)),
                 let entry = page.entries.first
             else { return nil }
@@ -45,8 +47,9 @@ extension PlayerPage {
 
     /// The title of a level on the leaderboard whose scores are listed, or else its value.
     func label(of level: FeedEvent.Dimension) -> String {
-        let ranking = BoardSelector(dimension: level.name, value: level.value)
-        return trackStandings.first { $0.track?.ranking == ranking }?.track?.label ?? level.value
+        let tracks = trackStandings.compactMap(\.track)
+        return tracks.first { $0.ranking.dimension == level.name && $0.ranking.value == level.value }?.label
+            ?? level.value
     }
 
     var overview: HTML? {
@@ -70,6 +73,7 @@ extension PlayerPage {
         if let last = shown.lastIndex(where: { $0.board.key == trackStandings.first?.board.key }) {
             shown.insert(contentsOf: trackStandings, at: last + 1)
         }
+        shown.removeAll(where: \.isOff)
         let rows: [HTML] = shown.map { standing in
             let scores = shown.filter { $0.board.key == standing.board.key }.map(\.entry.score)
             let ranking = standing.track?.ranking ?? BoardSelector()
@@ -94,9 +98,10 @@ extension PlayerPage {
         let (id, definition) = (standing.board.key.id, standing.board.definition)
         if let (ranking, label) = standing.track {
             let kind = ranking.isStandings ? "" : "\(ranking.dimension ?? ""), "
+            let board: HTML? = definition.contest.rankingsOff.contains(.scores) ? "\(boardLabel(id)), " : nil
             return """
                 <th scope="row" class="nested"><a href="\(home)/leaderboards/\(Form.encoded(id))?\(ranking.query)">\
-                <bdi>\(label)</bdi></a> <small>\(kind)all time</small></th>
+                <bdi>\(label)</bdi></a> <small>\(board)\(kind)\(standing.page.season ?? "all time")</small></th>
                 """
         }
         let season = standing.season ?? (definition.isPlainSet ? "sorted set" : "all time")
@@ -111,4 +116,9 @@ extension PlayerPage {
             + AttachmentDownload.path(user: name, window: standing.window, season: standing.season)
         return " <small><a href=\"\(address)\" download>Attachment, \(Words.size(size))</a></small>"
     }
+}
+
+extension PlayerPage.Standing {
+    /// Then it says only that the player has played.
+    var isOff: Bool { track == nil && board.definition.isOff(BoardSelector(window: window)) }
 }

@@ -108,7 +108,8 @@ struct PlayerPage: DashboardPage {
             : nil
         // The overall standings say more than a ranking that mixes levels.
         let overall = trackStandings.filter { $0.track?.ranking.isStandings == true }
-        let ranked = overall + standings.filter { $0.board.key != overall.first?.board.key }
+        var ranked = overall + standings.filter { $0.board.key != overall.first?.board.key && !$0.isOff }
+        if ranked.isEmpty { ranked = trackStandings }
         let best = ranked.min { ($0.entry.rank, $1.page.total) < ($1.entry.rank, $0.page.total) }
         let title: HTML =
             best.map { best in
@@ -156,7 +157,8 @@ struct PlayerPage: DashboardPage {
             ]
         }
         return try await rankings.concurrentMap { board, window in
-            let page = try await context.page(of: board, BoardSelector(window: window), .around(user: user, radius: 0))
+            let ranking = board.definition.readable(BoardSelector(window: window))
+            let page = try await context.page(of: board, ranking, .around(user: user, radius: 0))
             guard let page, let entry = page.entries.first else { return nil }
             return Standing(board: board, window: window, season: page.season, page: page, entry: entry)
         }.compactMap(\.self)

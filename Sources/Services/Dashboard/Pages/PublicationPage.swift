@@ -47,9 +47,10 @@ struct PublicationPage: DashboardPage {
                 "required autocapitalize=\"off\" maxlength=\"\(PublicBoard.slugByteCountMax)\""),
             input("title", "Title", "Optional. The default is the leaderboard’s title.", "dir=\"auto\""),
         ]
-        let usual = [
-            ("", "Default (\(definition.usualBoard.window ?? "all time"))"), (WindowDefinition.allTimeName, "All time"),
-        ]
+        var usual = [("", "Default (\(definition.usualBoard.window ?? "all time"))")]
+        if !definition.contest.rankingsOff.contains(.allTime) {
+            usual.append((WindowDefinition.allTimeName, "All time"))
+        }
         fields.append(
             select(
                 "window", "Ranking", usual + definition.windows.map { ($0.name, $0.name) },
@@ -87,6 +88,11 @@ struct PublicationPage: DashboardPage {
         let window = page.window ?? definition.usualBoard.window ?? WindowDefinition.allTimeName
         guard window == WindowDefinition.allTimeName || definition.windows.contains(where: { $0.name == window }) else {
             throw AdminProblem(.invalidFields, "Choose one of the rankings.")
+        }
+        let off = definition.contest.rankingsOff
+        let isOnLevels = page.filter.map { definition.runDimensions.contains($0.dimension) } ?? true
+        if off.covers(window: window == WindowDefinition.allTimeName ? nil : window, isOnLevels: isOnLevels) {
+            throw AdminProblem(.invalidFields, "This ranking is turned off.")
         }
         if let name = page.filter?.dimension, !definition.dimensions(in: window).contains(name) {
             throw AdminProblem(.invalidFields, "This ranking doesn’t have that dimension.")

@@ -164,10 +164,9 @@ struct ReviewPage: SimplePage {
         let level = review.finding.levels.first
         let page: Page
         do throws(ServiceError) {
-            page = try await context.service.page(
-                review.key, BoardSelector(dimension: level?.name, value: level?.value), .from(offset: 0, limit: 11),
-                ReadOptions()
-            ).value
+            var board = try await context.service.describe(review.key).value.definition.longestBoard
+            (board.dimension, board.value) = (level?.name, level?.value)
+            page = try await context.service.page(review.key, board, .from(offset: 0, limit: 11), ReadOptions()).value
         } catch {
             guard case .refused = error else { throw error }
             return nil

@@ -25,7 +25,8 @@ struct SeasonEndPage: DashboardPage {
     static func load(_ context: RequestContext) async throws -> any View {
         let description = try await context.leaderboard()
         let board = description.definition.usualBoard
-        guard let page = try await context.page(of: description, board, .from(offset: 0, limit: winnerCount)),
+        let players = description.definition.readable(board)
+        guard let page = try await context.page(of: description, players, .from(offset: 0, limit: winnerCount)),
             let winners = try await context.summary(description, at: context.ranking(of: description, in: board))
         else { throw AdminProblem.notFound }
         let picker = try await context.levelPicker(of: description, showing: winners.board)

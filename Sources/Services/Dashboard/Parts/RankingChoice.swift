@@ -73,15 +73,15 @@ extension RequestContext {
     /// The main ranking of the running season, for lists. Without one, it has only the number of players.
     func usualSummary(_ leaderboard: LeaderboardDescription) async throws -> BoardSummary? {
         let season = leaderboard.definition.usualBoard
-        guard let scores = try await summary(leaderboard, at: season) else { return nil }
-        guard let main = try await service.mainBoard(of: leaderboard, in: season) else {
-            var page = scores.page
-            page.entries = []
-            return BoardSummary(description: leaderboard, page: page, board: season)
-        }
-        guard main != season, var summary = try await summary(leaderboard, at: main), summary.page.total > 0 else {
-            return scores
-        }
+        guard
+            var page = try await page(
+                of: leaderboard, leaderboard.definition.readable(season), .from(offset: 0, limit: 10))
+        else { return nil }
+        let main = try await service.mainBoard(of: leaderboard, in: season)
+        if main == nil || leaderboard.definition.isOff(season) { page.entries = [] }
+        let scores = BoardSummary(description: leaderboard, page: page, board: season)
+        guard let main, main != season, var summary = try await summary(leaderboard, at: main), summary.page.total > 0
+        else { return scores }
         summary.playerCount = scores.page.total
         return summary
     }
@@ -113,7 +113,7 @@ extension View {
     /// A form that narrows the page at `path` to one value of a dimension that describes players.
     func dimensionFilter(_ definition: LeaderboardDefinition, _ board: BoardSelector, at path: String) -> HTML? {
         let names = definition.dimensions(in: board.window).filter { !definition.runDimensions.contains($0) }
-        if names.isEmpty { return nil }
+        if names.isEmpty || definition.contest.rankingsOff.contains(.scores) { return nil }
         let whole = BoardSelector(window: board.window, season: board.season)
         let board = definition.isOnLevels(board) || board.clanDimension != nil ? whole : board
         let reset: HTML? =

@@ -29,6 +29,7 @@ extension LeaderboardDefinition {
         case .standings: contest.standings?.json
         case .runs: contest.runs?.json
         case .mainRanking: contest.mainRanking.map { JSONValue.string($0.text) }
+        case .rankingsOff: contest.rankingsOff.isEmpty ? nil : .array(contest.rankingsOff.names.map(JSONValue.string))
         }
     }
 

@@ -105,6 +105,10 @@ extension ObjectReader {
         case .runs:
             definition.contest.runs = object(name) { $0.runs(in: window) }
         case .mainRanking: definition.contest.mainRanking = ranking(name)
+        case .rankingsOff:
+            let listed = list(name, countMax: RankingsOff.words.count) ?? []
+            definition.contest.rankingsOff = RankingsOff(
+                listed.compactMap { required(choice($1, at: $0, RankingsOff.words), at: $0) })
         }
     }
 
@@ -292,7 +296,7 @@ extension ObjectReader {
 
     func choice<Value>(_ name: String, _ words: [(String, Value)]) -> Value? { choice(take(name), at: name, words) }
 
-    private func choice<Value>(_ value: JSONValue?, at name: String, _ words: [(String, Value)]) -> Value? {
+    func choice<Value>(_ value: JSONValue?, at name: String, _ words: [(String, Value)]) -> Value? {
         guard let text = text(value, at: name) else { return nil }
         if let choice = words.first(where: { $0.0 == text }) { return choice.1 }
         return refuse(name, .invalidValue, "It must be one of \(words.map(\.0).joined(separator: ", ")).")

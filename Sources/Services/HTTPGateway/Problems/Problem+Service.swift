@@ -101,6 +101,8 @@ extension Problem {
         case .levelRetired: self.init(.levelRetired, "It can be read, but takes no more scores.")
         case .levelCleared: self.init(.levelCleared, "The score is older than the last clear of its level.")
         case .unknownLevel: self.init(.unknownLevel, "The level isn't declared, and has no scores.")
+        case .rankingOff:
+            self.init(.rankingOff, "The definition's rankings_off lists it. Name another ranking or a window.")
         case .noRuns: self.init(.runsNotEnabled, "Add runs to the leaderboard's definition.")
         case .runRequired: self.init(.runRequired, "Start a run, and send its ticket as the score's run.")
         case .runInvalid:

@@ -122,6 +122,7 @@ package enum ProblemCode: String, CaseIterable, ErrorCode {
     case claimsHeld = "claims_held"
     case alreadyClaimed = "already_claimed"
     case unknownGroup = "unknown_group"
+    case rankingOff = "ranking_off"
     case clockGoesBack = "clock_goes_back"
     case liveProject = "live_project"
     case notCaughtUp = "not_caught_up"
@@ -250,6 +251,7 @@ extension ProblemCode {
         case .seasonNotFinal: (409, "The season isn't final yet")
         case .alreadyClaimed: (409, "The reward was claimed before")
         case .unknownGroup: (404, "There is no such group")
+        case .rankingOff: (404, "The ranking is turned off")
         case .clockGoesBack: (409, "The clock can't go back")
         case .liveProject: (403, "This is for test projects only")
         case .notCaughtUp: (409, "Background work has not caught up")

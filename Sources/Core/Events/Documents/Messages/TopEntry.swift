@@ -1,4 +1,5 @@
 package import Formats
+import Leaderboards
 package import ShardModel
 
 /// A player has come among the first places of a ranking.
@@ -29,7 +30,10 @@ package struct TopEntry: Hashable, Sendable {
     /// - Parameter withRecords: also where the submitted score replaced the leader's own
     package static func all(in event: EventDocument, count: Int, withRecords: Bool = false) -> [TopEntry] {
         let rankings = rankings(of: event)
-        return rankings.enumerated().compactMap { place, ranking in
+        var off: [JSONValue] = []
+        if case .array(let names)? = rankings.first?["rankings_off"] { off = names }
+        if off.contains(.string(RankingName.scores.text)) { return [] }
+        return rankings.enumerated().dropFirst(off.isEmpty ? 0 : 1).compactMap { place, ranking in
             guard case .integer(let rank)? = ranking["rank"], rank <= count else { return nil }
             if case .integer(let previous)? = ranking["previous_rank"], previous <= count {
                 guard withRecords, rank == 1, previous == 1, ranking["accepted"] == .boolean(true) else { return nil }

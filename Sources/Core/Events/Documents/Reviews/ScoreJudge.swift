@@ -34,6 +34,8 @@ package struct ScoreJudge: Sendable {
     package var bestTenth: Double?
     /// In the definition's order.
     package var runDimensions: [String] = []
+    /// The ranking that outliers are measured against. Nil for all-time.
+    package var window: String?
     package var hasLevels: Bool { !runDimensions.isEmpty }
     /// `bestTenth` for each level, or 0.
     package var levelCutoffs: [FeedEvent.Dimension: Double] = [:]

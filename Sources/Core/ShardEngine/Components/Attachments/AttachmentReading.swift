@@ -9,6 +9,7 @@ extension Attachments {
         throws(Refusal) -> EntryAttachment
     {
         let leaderboard = try shard.use(key, now: now)
+        try leaderboard.requireOn(selector)
         let view = try shard.view(of: leaderboard, selector, now: now)
         guard let board = view.board, let slot = view.slot(of: user), !(shard.isReadByPlayer && view.isHidden(slot))
         else {

@@ -45,6 +45,7 @@ package struct Exports {
         throws(Refusal) -> ExportPage?
     {
         let leaderboard = try shard.use(key, now: now)
+        try leaderboard.requireOn(selector)
         let cover = leaderboard.overlay?.cover()
         defer { cover?.lift() }
         let view = try shard.view(of: leaderboard, selector, now: now)

@@ -12,6 +12,7 @@ package struct Groups {
     {
         let leaderboard = try shard.resident(key, at: now)
         leaderboard.lastUse = max(now, shard.time)
+        try leaderboard.requireOn(selector)
         let slot = try seasonSlot(selectedBy: selector, of: leaderboard, now: now)
         guard let scoring = leaderboard.groupScoring(by: selector.dimension, in: slot) else {
             throw .objection(.unknownGroup)

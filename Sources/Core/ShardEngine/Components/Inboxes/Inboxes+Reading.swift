@@ -27,7 +27,8 @@ extension Inboxes {
             }
             for window in [nil] + whole.form.windowNames where window.map(whole.showsAllTime) != true {
                 let watched = watched(at: stop, in: window, of: whole)
-                if watched.isStandings { pieces += shard.missing(for: key, watched, now: now) }
+                guard watched.isStandings, !whole.form.definition.isOff(watched) else { continue }
+                pieces += shard.missing(for: key, watched, now: now)
             }
         }
         return Array(Set(pieces))

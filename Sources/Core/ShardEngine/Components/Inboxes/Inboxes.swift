@@ -108,12 +108,14 @@ package struct Inboxes {
         }
     }
 
-    /// Nil for a snapshot, for a mix of levels that decides nothing, and while a window has no running season.
+    /// Nil for a snapshot, for a ranking that is off or decides nothing, and while a window has no running season.
     func view(of ranking: WatchedRanking, in whole: Leaderboard, now: Timestamp) -> BoardView? {
         if let window = ranking.window, whole.showsAllTime(window) { return nil }
         if ranking.dimension == nil, whole.form.definition.isDecidedOnLevels(in: ranking.window) { return nil }
         let selector = BoardSelector(window: ranking.window, dimension: ranking.dimension, value: ranking.value)
-        guard let view = try? shard.view(of: whole, selector, now: now) else { return nil }
+        guard !whole.form.definition.isOff(selector), let view = try? shard.view(of: whole, selector, now: now) else {
+            return nil
+        }
         return view.season?.end ?? .never > whole.time(at: now) ? view : nil
     }
 }

@@ -10,7 +10,8 @@ extension Levels {
     package func missing(for query: LevelQuery, of key: LeaderboardKey, now: Timestamp, pins: inout [AnyObject])
         -> [MissingPiece]
     {
-        guard shard.hasStored || query.window != nil, let whole = shard.inMemory(key),
+        guard let whole = shard.inMemory(key),
+            shard.hasStored || query.window != nil || whole.form.rankingsOff.contains(.allTime),
             let reading = try? LevelReading(query, of: whole, in: shard, now: now), shard.hasStored || !reading.isLive
         else { return [] }
         guard query.readsRankings, reading.undecided.isEmpty else { return reading.undecided }
@@ -77,8 +78,8 @@ private struct LevelReading {
     init(_ query: LevelQuery, of whole: Leaderboard, in shard: Shard, now: Timestamp) throws(Refusal) {
         (self.shard, self.whole, self.now) = (shard, whole, max(now, shard.time))
         dimension = try shard.levels.dimension(named: query.dimension, of: whole)
-        ranking = BoardSelector(window: query.window, season: query.season)
-        if let window = query.window {
+        ranking = BoardSelector(window: query.window ?? whole.form.definition.longestBoard.window, season: query.season)
+        if let window = ranking.window {
             let time = whole.time(at: now)
             let selected = try whole.season(of: ranking, now: time)
             season = selected

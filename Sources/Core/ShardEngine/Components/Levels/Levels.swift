@@ -132,7 +132,7 @@ extension LevelSettings {
 }
 
 extension Levels: ShardComponent {
-    static var storage: [ComponentStorage] { [.notes(["\u{BF}": StoredLevel.self, "\u{C0}": nil])] }
+    static var storage: [ComponentStorage] { [.notes(["\u{BF}": StoredLevel.self, "\u{C0}": nil, "\u{EE}": nil])] }
     static let payer = Payer.project
 
     func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) {

@@ -34,6 +34,7 @@ package struct Results {
         result.openReviewCount = leaderboard.countOpenReviews(of: slot)
         guard let winners = selected.winners else { return result }
         (result.leagues, result.playerCount) = (winners.promotions?.ladder.leagues, winners.places.playerCount)
+        if result.rewards.isEmpty, leaderboard.form.definition.isOff(selector) { return result }
         let (users, hasMore) = user.map { ([$0], false) } ?? winners.users(at: offsets)
         result.places = users.compactMap(winners.place)
         if user == nil, offsets.contains(0) { result.hiddenClaims = winners.hiddenClaims }

@@ -60,6 +60,7 @@ extension Shard {
         operation.write(to: &record.writer)
         apply(operation)
         for event in moved { reschedule(event, in: leaderboard, into: &record) }
+        LevelUpdates(shard: self).start(in: leaderboard, after: current, &record)
         return leaderboard.description
     }
 

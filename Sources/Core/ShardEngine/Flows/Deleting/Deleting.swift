@@ -125,12 +125,12 @@ package struct Deleting {
         try shard.propose(.undeletion(whole, deleted), into: &record)
         var growth = Holdings(leaderboards: served == nil ? 1 : 0)
         for leaderboard in all {
-            growth.entries += leaderboard.countedSize.entries
-            growth.storedBytes += leaderboard.countedSize.storedBytes - DeletedLeaderboard.prefixByteCount
+            growth.entries += leaderboard.countedSize.billed.entries
+            growth.storedBytes += leaderboard.countedSize.billed.storedBytes - DeletedLeaderboard.prefixByteCount
         }
         for leaderboard in leaving {
-            growth.entries -= leaderboard.countedSize.entries
-            growth.storedBytes -= leaderboard.countedSize.storedBytes
+            growth.entries -= leaderboard.countedSize.billed.entries
+            growth.storedBytes -= leaderboard.countedSize.billed.storedBytes
         }
         try shard.account(of: deleted.key.project).require(growth)
         if served == nil { try shard.adoptions.reserveRoom(toTakeOver: deleted.key, &record) }

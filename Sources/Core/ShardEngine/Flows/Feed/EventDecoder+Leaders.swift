@@ -32,6 +32,7 @@ extension EventDecoder {
     }
 
     private mutating func add(_ lead: FeedEvent.Lead, on board: FeedBoard) {
+        if board.definition.contest.rankingsOff.covers(window: lead.window, isOnLevels: lead.level != nil) { return }
         let type: EventType = lead.level == nil ? .leaderChanged : .levelLeaderChanged
         let ranking = lead.window.map { place(of: $0, in: board) } ?? 0
         events.append(event(type, board: ranking, of: board.key, .leader(lead)))

@@ -18,6 +18,7 @@ extension EventDecoder {
             user: Array(submission.user), submitted: submission.score, reachedAt: submission.at, outcome: outcome,
             metadata: Array(submission.metadata))
         run.level = level
+        run.rankingsOff = board.definition.contest.rankingsOff
         run.addTerms(of: submission)
         events.append(event(.levelScoreChanged, of: board.key, .score(run)))
         if !outcome.isHidden { addLeads(of: run, on: board) }

@@ -471,6 +471,7 @@ extension EventDecoder {
             metadata: Array(submission.metadata), dimensions: dimensions)
         run.addTerms(of: submission)
         run.runDimensions = runDimensions
+        run.rankingsOff = scored.rankingsOff
         let event = event(isChange ? .scoreChanged : .scoreKept, of: scored.board.key, .score(run))
         if isEvent { events.append(event) } else { reserve.append(event) }
         // Nobody else sees the place of a hidden member.

@@ -30,6 +30,7 @@ final class ScoredBoard: Sendable {
     let dimensions: [String]
     let version: UInt32
     let hasRunDimensions: Bool
+    let rankingsOff: RankingsOff
     let choice: HistoryChoice
     /// The project's index in `EventDecoder.scoreCounts`. Nil if the scores have no events.
     let countIndex: Int?
@@ -39,5 +40,6 @@ final class ScoredBoard: Sendable {
         (self.number, self.board, self.choice, self.countIndex) = (number, board, choice, countIndex)
         (types, windows, dimensions) = (board.types, definition.windows, definition.dimensions)
         (version, hasRunDimensions) = (definition.version, !definition.runDimensions.isEmpty)
+        rankingsOff = definition.contest.rankingsOff
     }
 }

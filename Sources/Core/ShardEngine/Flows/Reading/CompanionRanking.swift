@@ -19,6 +19,7 @@ package struct CompanionRanking: Sendable {
         metadata: Bool, from shard: Shard, now: Timestamp
     ) throws(Refusal) {
         let leaderboard = try shard.use(key, now: now)
+        try leaderboard.requireOn(selector)
         try shard.read(key, selector, as: player ?? [], now: now) { () throws(Refusal) in
             let view = try shard.view(of: leaderboard, selector, now: now)
             (page.total, page.season, page.nextReset) = (view.total, view.season?.id, view.season?.end)

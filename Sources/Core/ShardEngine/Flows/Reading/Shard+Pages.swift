@@ -26,6 +26,7 @@ extension Shard {
         seenBy viewer: [UInt8]? = nil, metadata: Bool, now: Timestamp
     ) throws(Refusal) {
         let leaderboard = try use(key, now: now)
+        try leaderboard.requireOn(selector)
         if selector.dimension != nil, let clans = selector.clanDimension {
             page = try clanPage(of: leaderboard, selector, by: clans, request, seenBy: viewer, now: now)
             return
@@ -59,6 +60,7 @@ extension Shard {
         _ key: LeaderboardKey, _ selector: BoardSelector, users: [[UInt8]], metadata: Bool, now: Timestamp
     ) throws(Refusal) -> (entries: [Entry?], total: Int, season: Season?) {
         let leaderboard = try use(key, now: now)
+        try leaderboard.requireOn(selector)
         if let clans = selector.clanDimension {
             return try clanEntries(of: users, in: leaderboard, selector, by: clans, now: now)
         }

@@ -107,6 +107,7 @@ package struct Reranking {
         let replays = leaderboard.replays.exchanged(draft, from: current, to: new, at: record.time)
         shard.drafts.exchange(leaderboard, for: new, replays, into: &record)
         guard leaderboard.form.hasLevels else { return }
+        LevelUpdates(shard: shard).start(in: leaderboard, after: current, &record)
         shard.setNote(Note.laggingLevels, [], in: leaderboard, &record)
         try shard.drafts.settleLevels(of: key, into: &record)
     }

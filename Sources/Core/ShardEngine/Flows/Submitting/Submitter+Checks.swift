@@ -8,11 +8,19 @@ extension Submitter {
         of operation: SubmissionOperation, in leaderboard: Leaderboard, _ passage: Passage,
         _ record: inout RecordBuilder
     ) throws(Refusal) {
+        if leaderboard.form.rankingsOff.contains(.scores), passage.isChecked { try requireLevel(of: operation, leaderboard) }
         if operation.attributes.isEmpty { return }
         try leaderboard.check(attributes: operation.attributes, allowingUnlisted: !passage.isChecked)
         guard leaderboard.form.hasLevels, passage.isChecked else { return }
         try shard.levels.admit(operation, to: leaderboard, at: record.time)
         shard.dimensionValues.makeRoom(for: operation.attributes, in: leaderboard, into: &record)
+    }
+
+    @inline(never)
+    private func requireLevel(of operation: SubmissionOperation, _ whole: Leaderboard) throws(Refusal) {
+        guard whole.levels(of: operation.attributes).isEmpty, let name = whole.form.definition.runDimensions.min()
+        else { return }
+        throw .invalid("dimensions.\(name)", "missing_field", "This leaderboard ranks only levels, so a score needs one.")
     }
 
     /// Also gives the score its key.

@@ -48,6 +48,7 @@ package struct Submitter {
         // No member can have such a name. Services check this first, with better error messages.
         guard 1...LeaderboardDefinition.userByteCountMax ~= Int(submission.user.count) else { throw .unknownUser }
         outcome.pendingRun = nil
+        defer { if !leaderboard.form.rankingsOff.isEmpty { outcome.removeRanks(in: leaderboard.form.rankingsOff) } }
         var key: SubmittedKey?
         if !submission.requestKey.isEmpty {
             key = try shard.idempotencyKeys.requestKey(

@@ -111,11 +111,14 @@ extension StoredLeaderboard {
         writer.write((nextDue ?? .never).milliseconds)
         writer.writeOptional(deadline)
         let flags: UInt8 = (size.isExact ? 1 : 0) | (reviews == nil ? 0 : 2) | (runBacklog == nil ? 0 : 4)
-        writer.write(hasHeldResult ? flags | 8 : flags)
+        writer.write(flags | (hasHeldResult ? 8 : 0) | (size.waived.entries > 0 ? 16 : 0))
         writer.writeVarint(UInt64(size.entries))
         writer.writeVarint(UInt64(size.storedBytes))
         reviews?.write(to: &writer)
         if let runBacklog { writer.writeRun(runBacklog) }
+        guard size.waived.entries > 0 else { return }
+        writer.writeVarint(UInt64(size.waived.entries))
+        writer.writeVarint(UInt64(size.waived.storedBytes))
     }
 
     /// - Parameter version: of the manifest's layout
@@ -134,6 +137,9 @@ extension StoredLeaderboard {
         if flags & 2 != 0 { reviews = try ReviewSummary(from: &reader) }
         if flags & 4 != 0 { runBacklog = try RunBacklog.decode(reader.readArray()).encoded }
         hasHeldResult = flags & 8 != 0
+        guard flags & 16 != 0 else { return }
+        size.waived.entries = try reader.readCount(atMost: size.entries)
+        size.waived.storedBytes = try reader.readCount(atMost: size.storedBytes)
     }
 }
 

@@ -43,7 +43,7 @@ extension Leaderboard {
     /// in progress, a season that is being loaded, or a caller of this function.
     func rest() -> Bool {
         guard var (members, allTime) = awake else { return true }
-        guard isSmall, countedSize == members.size, members.snapshot == nil else { return false }
+        guard isSmall, countedSize.gross == members.size, members.snapshot == nil else { return false }
         awake = nil
         guard isKnownUniquelyReferenced(&members), isKnownUniquelyReferenced(&allTime), seasonBoardsAreUnshared() else {
             awake = (members, allTime)
@@ -117,7 +117,7 @@ extension Leaderboard {
             }
         }
         members.seasonCounts = seasonSlots.counts
-        members.size = countedSize
+        members.size = countedSize.gross
         folded = []
         awake = (members, allTime)
         enlist()

@@ -18,6 +18,7 @@ final class LeaderboardForm {
     /// Whether a column adds up, and so may overflow.
     let hasSums: Bool
     let hasLevels: Bool
+    let rankingsOff: RankingsOff
     /// The indices of the dimensions that describe the player.
     let playerDimensions: [Int]
     /// By the index of the dimension. Nil if it takes any value.
@@ -34,6 +35,7 @@ final class LeaderboardForm {
         columnTypes = definition.columns.map(\.type)
         hasSums = definition.columns.contains { $0.operator == .sum || $0.operator == .count }
         hasLevels = !definition.runDimensions.isEmpty
+        rankingsOff = definition.contest.rankingsOff
         expires = definition.expiry.idleDays != nil
         playerDimensions = definition.dimensions.indices.filter {
             definition.describesPlayer(definition.dimensions[$0])

@@ -27,6 +27,7 @@ extension LeaderboardDefinition {
         var level = LeaderboardDefinition(
             columns: columns, tie: tie, windows: windows, expiry: expiry, version: version)
         level.clockOffsetMilliseconds = clockOffsetMilliseconds
+        level.contest.rankingsOff = contest.rankingsOff.intersection(.allTime)
         return level
     }
 }

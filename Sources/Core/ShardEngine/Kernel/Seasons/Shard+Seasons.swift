@@ -25,7 +25,9 @@ extension Shard {
         let isBackfill = leaderboard.isBackfill(slot)
         // Nobody is told of levels.
         if !leaderboard.kind.isLevel {
-            operation.first = board.map(leaderboard.firstEntries) ?? []
+            if let board, !leaderboard.form.rankingsOff.contains(.scores) {
+                operation.first = leaderboard.firstEntries(of: board)
+            }
             (operation.isBackfill, operation.identity) = (isBackfill, Components.identity(of: slot, in: leaderboard))
         }
         apply(log(operation, into: &record))

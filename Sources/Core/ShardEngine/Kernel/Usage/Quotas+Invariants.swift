@@ -22,14 +22,15 @@ extension Quotas {
             var size = leaderboard.measureSize()
             // The metadata of withdrawn members in sealed seasons is still counted.
             if !leaderboard.members.withdrawn.isEmpty { size.storedBytes = leaderboard.members.size.storedBytes }
-            for (counter, kept) in [("size", leaderboard.members.size), ("account", leaderboard.countedSize)]
+            for (counter, kept) in [("size", leaderboard.members.size), ("account", leaderboard.countedSize.gross)]
             where kept != size {
                 problems.append("\(counter) of \(leaderboard.key): \(kept), not \(size)")
             }
             if leaderboard.kind.policy.counted == .nothing { continue }
-            counted[leaderboard.key.project, default: Holdings()] += Holdings(
-                leaderboards: leaderboard.kind.policy.counted == .keyAndSize ? 1 : 0, entries: size.entries,
-                storedBytes: size.storedBytes)
+            size.waived = leaderboard.waivedSize(of: size)
+            var holdings = size.billed
+            holdings.leaderboards = leaderboard.kind.policy.counted == .keyAndSize ? 1 : 0
+            counted[leaderboard.key.project, default: Holdings()] += holdings
         }
         for account in shard.usage.sorted {
             let expected = counted.removeValue(forKey: account.project) ?? Holdings()

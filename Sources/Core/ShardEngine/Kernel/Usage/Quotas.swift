@@ -101,8 +101,7 @@ package struct Quotas {
                 let existing = shard.residentLeaderboard(number)
                 growth += existing.growth(by: operation, existing.members.table.find(operation.user))
             } else {
-                let entryBytes = StoredBytes.ofEntry(columns: leaderboard.rules.columns.count, dimensions: 0)
-                growth += leaderboard.growth(by: operation, nil, entryBytes: entryBytes)
+                growth += leaderboard.growth(by: operation, nil, asNewLevel: true)
                 growth.storedBytes += StoredBytes.ofLeaderboard(level.key)
             }
         }
@@ -180,16 +179,21 @@ extension Leaderboard {
 
     /// The growth that a submission causes for a member; nil means a new member.
     fileprivate func growth(
-        by operation: SubmissionOperation, _ member: UInt32?, entryBytes: Int? = nil
+        by operation: SubmissionOperation, _ member: UInt32?, asNewLevel: Bool = false
     ) -> Holdings {
-        let rows = rowsMade(by: operation, member)
-        var bytes = rows * ((entryBytes ?? rules.entryBytes) + operation.metadata.count)
+        let isNew = member.flatMap { allTime.slot(of: $0) } == nil
+        let rows = (allTime: isNew ? 1 : 0, seasons: seasonRowsMade(by: operation, member))
+        var billed = rows.seasons + (form.rankingsOff.contains(.allTime) ? 0 : rows.allTime)
+        if form.rankingsOff.contains(.scores), !asNewLevel { billed = 0 }
+        let entryBytes =
+            asNewLevel ? StoredBytes.ofEntry(columns: rules.columns.count, dimensions: 0) : rules.entryBytes
+        var bytes = billed * entryBytes + (rows.allTime + rows.seasons) * operation.metadata.count
         if member == nil { bytes += StoredBytes.ofMember(nameByteCount: operation.user.count) }
-        return Holdings(entries: rows, storedBytes: bytes)
+        return Holdings(entries: billed, storedBytes: bytes)
     }
 
-    private func rowsMade(by operation: SubmissionOperation, _ member: UInt32?) -> Int {
-        var rows = member.flatMap { allTime.slot(of: $0) } == nil ? 1 : 0
+    private func seasonRowsMade(by operation: SubmissionOperation, _ member: UInt32?) -> Int {
+        var rows = 0
         for window in definition.windows where window.snapshotsKept == nil {
             if let index = index(ofSeasonAt: operation.at, window: window.name) {
                 let slot = seasons[index]

@@ -101,8 +101,8 @@ extension UsageAccount {
 
     @inline(__always)
     func count(_ size: LeaderboardSize, insteadOf old: LeaderboardSize) {
-        holdings.entries += size.entries - old.entries
-        holdings.storedBytes += size.storedBytes - old.storedBytes
+        holdings.entries += size.billed.entries - old.billed.entries
+        holdings.storedBytes += size.billed.storedBytes - old.billed.storedBytes
     }
 }
 
@@ -110,7 +110,8 @@ extension Leaderboard {
     /// Updates the project's account after a change of the leaderboard's size.
     @inline(__always)
     func settle() {
-        let size = members.size
+        var size = members.size
+        if !form.rankingsOff.isEmpty { size.waived = waivedSize(of: size) }
         if size == countedSize { return }
         // The memory may have changed, too. Small leaderboards are listed as long as they aren't folded.
         enlist()

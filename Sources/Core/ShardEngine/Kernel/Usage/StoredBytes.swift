@@ -1,5 +1,6 @@
 internal import Leaderboards
 internal import RankTrees
+internal import ShardModel
 
 /// Definition of stored bytes: approximately what a project's leaderboards take. It counts names and entries instead of
 /// memory, so it's the same on every machine and in every version.
@@ -52,6 +53,11 @@ extension SeasonSlots {
 
 /// The size of a leaderboard.
 package struct LeaderboardSize: Hashable, Sendable {
+    struct Waiver: Hashable, Sendable {
+        var entries = 0
+        var storedBytes = 0
+    }
+
     /// Number of entries in all its boards.
     var entries = 0
     /// As defined by `StoredBytes`.
@@ -59,6 +65,13 @@ package struct LeaderboardSize: Hashable, Sendable {
     /// False for an estimate from the manifest of an older version, without names and metadata. The size is then
     /// measured when the leaderboard is loaded.
     var isExact = true
+    /// The part in rankings that are off. Set only in the size that an account has counted.
+    var waived = Waiver()
+
+    var billed: Holdings { Holdings(entries: entries - waived.entries, storedBytes: storedBytes - waived.storedBytes) }
+
+    /// As its members count it.
+    var gross: Self { Self(entries: entries, storedBytes: storedBytes, isExact: isExact) }
 }
 
 extension Leaderboard {

@@ -184,6 +184,13 @@ extension Leaderboard {
         showsAllTime(window) && contest.rewards(of: window).isEmpty ? nil : contest.claimHold
     }
 
+    /// Whether prizes or promotions will depend on an open season.
+    func willHaveResult(_ slot: SeasonSlot) -> Bool {
+        let contest = contest(of: slot)
+        let hasLeagues = contest.tournament?.window == slot.window && contest.tournament?.leagues != nil
+        return hasLeagues || claimHold(of: slot.window, by: contest) != nil || !pendingRewards(of: slot).isEmpty
+    }
+
     /// Whether prizes or promotions depend on a closed season, now or when a replay was adopted.
     func isFinalResult(_ slot: SeasonSlot) -> Bool {
         slot.isClosed && !slot.isDraft && (hasResult(slot) || hasOwnScoring(slot))

@@ -71,7 +71,7 @@ package struct Reranking {
         // The job then calls `advanceDraft`, which ends an oversized draft.
         status.isReady = leaderboard.isDraftReady && !leaderboard.isDraftOversized
         if status.isReady { draft.isInUse = false }
-        status.conflict = leaderboard.conflict(with: draft)
+        status.conflict = leaderboard.conflict(with: draft) ?? leaderboard.endedSeason(reachedBy: draft, at: now)
         status.counts = draft.state.isFilled ? draft.state.counts : draft.fill?.counts ?? DraftCounts()
         status.wanted = draft.fill?.wanted
         status.changedAt = draft.state.changedAt
@@ -88,7 +88,8 @@ package struct Reranking {
         _ = try shard.doDueWork(in: leaderboard, into: &record)
         let now = leaderboard.time(at: record.time)
         guard let draft = leaderboard.draft, draft.state.isAdopted != isAdopted, leaderboard.isDraftReady,
-            leaderboard.conflict(with: draft) == nil, now < leaderboard.nextClosing ?? .never
+            leaderboard.conflict(with: draft) == nil, leaderboard.endedSeason(reachedBy: draft, at: record.time) == nil,
+            now < leaderboard.nextClosing ?? .never
         else { return }
         // No season should close while the levels follow.
         if leaderboard.nextClosing ?? .never
@@ -162,6 +163,21 @@ extension Leaderboard {
             touched.insert(window)
         }
         return touched.intersection(draft.rebuiltWindows).min().map { "\(changed) Both concern the window \($0)." }
+    }
+
+    /// Why the exchange must wait. A closed result keeps its rules, but one that still takes late scores can't.
+    fileprivate func endedSeason(reachedBy draft: Draft, at time: Timestamp) -> String? {
+        if draft.state.changesResults { return nil }
+        let (now, new) = (self.time(at: time), definition.merging(draft.state.rules, since: draft.state.base))
+        let changesScoring = draft.scoring != scoring
+        let reached = seasons.first { slot in
+            guard awaitsClosing(slot, at: now), willHaveResult(slot) else { return false }
+            let windows = [definition, new].map { $0.windows.first { $0.name == slot.window } }
+            return changesScoring || windows[0] != windows[1]
+        }
+        return reached.map {
+            "The season \($0.season.id) has ended, and keeps its rules. Try again after it has closed."
+        }
     }
 
     /// Whether a score counts under no rules at all.

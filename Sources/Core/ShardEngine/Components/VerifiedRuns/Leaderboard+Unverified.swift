@@ -153,7 +153,6 @@ extension Leaderboard {
     var hasUnverifiedScores: Bool { hasNotes && members.notes.contains(prefix: Note.unverifiedScores) }
     /// Whether an entry may still get a verdict.
     var hasUndecidedEntries: Bool { hasUnverifiedScores && (verifiesRuns || runTally.waitingCount > 0) }
-    var verifiesRuns: Bool { form.definition.contest.runs?.verification != nil }
 
     /// - Parameter entry: nil for all of the player's
     func unverifiedScores(of user: [UInt8], matching entry: StoredEntry? = nil, on level: FeedEvent.Dimension? = nil)
@@ -239,7 +238,9 @@ extension Leaderboard {
                 $0.levels.isEmpty || (isSnapshot ? $0.at >= season.closesAt : !season.season.contains($0.at))
             }
         }
-        guard verifiesRuns else { return scores.contains { storedRun($0.run)?.run.state.isWaiting == true } }
+        guard verification(of: season) != nil else {
+            return scores.contains { storedRun($0.run)?.run.state.isWaiting == true }
+        }
         for score in scores where runCheck.winners.count < 256 && storedRun(score.run)?.run.state == .unverified {
             if !runCheck.winners.contains(score.run) { runCheck.winners.append(score.run) }
             enlist()
@@ -288,11 +289,11 @@ extension Leaderboard {
     /// - Parameter season: nil for all-time
     func verifiedDepth(in season: SeasonName?, level: LevelKey?) -> Int? {
         var contest = form.definition.contest
-        let (topCount, window) = (contest.runs?.verification?.topCount, season?.window)
+        let window = season?.window
         if hasFormerTerms, let season, let index = index(ofSeason: season.id, window: season.window) {
             contest = self.contest(of: seasons[index])
         }
-        guard var depth = topCount, keepsBestRun, contest.groups.isEmpty,
+        guard var depth = contest.runs?.verification?.topCount, keepsBestRun, contest.groups.isEmpty,
             contest.standings == nil, contest.tournament == nil
         else { return nil }
         for reward in contest.rewards {

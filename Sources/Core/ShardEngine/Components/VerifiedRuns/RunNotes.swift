@@ -225,7 +225,7 @@ extension Leaderboard {
         var backlog = RunBacklog(key)
         (backlog.pendingCount, backlog.reviewCount) = (tally.pendingCount, tally.reviewCount)
         (backlog.pendingSince, backlog.stamp) = (firstTime(in: RunNote.pending), tally.stamp)
-        backlog.waitSeconds = (form.definition.contest.runs?.verification ?? .init()).waitSeconds
+        backlog.waitSeconds = (lastVerification ?? .init()).waitSeconds
         return backlog
     }
 

@@ -9,7 +9,9 @@ extension SeasonPlaces {
     /// Returns nil if `placeCountMax` places didn't settle it. The next call continues behind them.
     func awaitsVerdict(for user: [UInt8], visiting placeCountMax: Int) -> Bool? {
         let (check, key) = (leaderboard.runCheck, season.name.encoded + scope.encoded)
-        guard leaderboard.hasUndecidedEntries, let slot = slot(of: user), let tree = ranking.forest.tree(of: slot)
+        let isVerified = leaderboard.hasUnverifiedScores && leaderboard.verification(of: season) != nil
+        guard isVerified || leaderboard.hasUndecidedEntries, let slot = slot(of: user),
+            let tree = ranking.forest.tree(of: slot)
         else { return false }
         // A cohort is visited in one step. Tournaments verify every score, so they rarely get this far.
         let isCached = cohortDimension == nil

@@ -38,7 +38,8 @@ extension VerifiedRuns {
             owner.recheck()
             return now < overtime.until
         }
-        let check = owner.verifiesRuns && owner.hasUnverifiedScores ? owner.runCheck : nil
+        let rule = owner.verification(of: slot)
+        let check = rule != nil && owner.hasUnverifiedScores ? owner.runCheck : nil
         if maySearch, check?.search.due ?? .never <= record.time {
             let count = record.operationCount
             _ = search(owner, &record)
@@ -46,8 +47,7 @@ extension VerifiedRuns {
             if record.operationCount > count, !record.hasRoomForDueWork { owner.recheck() }
         }
         guard check?.search.due ?? .never != .never || owner.hasWaitingRun(in: slot) else { return false }
-        let rule = owner.form.definition.contest.runs?.verification ?? RunRule.Verification()
-        setOvertime(until: now.advanced(by: .seconds(rule.waitSeconds)), of: slot, in: owner, &record)
+        setOvertime(until: now.advanced(by: .seconds((rule ?? .init()).waitSeconds)), of: slot, in: owner, &record)
         return true
     }
 
@@ -115,7 +115,7 @@ extension VerifiedRuns {
     private func search(_ owner: Leaderboard, of whole: Leaderboard, budget: inout Int, _ record: inout RecordBuilder)
         -> Bool
     {
-        guard whole.verifiesRuns, whole.hasUnverifiedScores else { return true }
+        guard whole.searchesForUnverified else { return true }
         let (check, level) = (whole.runCheck, owner.rankedLevel)
         let levelKey = level.map { LevelKey(whole: whole.key, dimension: $0.name, value: $0.value) }
         if check.rankings == nil {
@@ -123,7 +123,8 @@ extension VerifiedRuns {
         }
         while let season = check.rankings?.last {
             let depth = whole.verifiedDepth(in: season, level: levelKey) ?? .max
-            let board = owner.board(named: season)
+            let isVerified = whole.verification(of: season.flatMap(whole.slot(named:))) != nil
+            let board = isVerified ? owner.board(named: season) : nil
             while let board, check.offset < board.visibleCount,
                 let slot = board.ranking.entry(at: check.offset, in: 0)?.slot, board.rank(of: slot).number <= depth
             {
@@ -147,13 +148,13 @@ extension VerifiedRuns {
 
     private func ownersToSearch(of whole: Leaderboard) -> [UInt32] {
         let needsLevels =
-            whole.verifiesRuns && whole.hasUnverifiedScores
+            whole.searchesForUnverified
             || whole.overtimes.contains { whole.slot(named: $0.season)?.isClosed == true }
         return (needsLevels && whole.form.hasLevels ? shard.levelNumbers(of: whole) : []) + [whole.number]
     }
 
     private func promote(_ id: RunID, in whole: Leaderboard, _ record: inout RecordBuilder) {
-        guard whole.verifiesRuns, let stored = whole.storedRun(id), stored.run.state == .unverified else { return }
+        guard let stored = whole.storedRun(id), stored.run.state == .unverified else { return }
         enqueue(stored, in: whole, &record)
         whole.runCheck.finished.removeAll { name in
             whole.slot(named: name).map { !$0.isClosed && counts(stored, in: $0, of: whole) } ?? false
@@ -216,6 +217,11 @@ extension VerifiedRuns {
 }
 
 extension Leaderboard {
+    fileprivate var searchesForUnverified: Bool {
+        guard hasUnverifiedScores else { return false }
+        return verifiesRuns || hasFormerTerms && seasons.contains { !$0.isClosed && verification(of: $0) != nil }
+    }
+
     fileprivate var overtimes: [Overtime] {
         members.notes.values(withPrefix: Note.overtimes).map { Note.value(validated: $0) }
     }

@@ -5,6 +5,7 @@ extension VerifiedRuns {
         .notes([
             "\u{E6}": UnverifiedScore.self, "\u{E7}": RankedEntry.self, "\u{E8}": SupersededScores.self,
             "\u{E9}": Overtime.self, "\u{EA}": RunID.self, "\u{EC}": RunID.self,
+            "\u{EF}": [FormerVerification].self,
         ])
     }
 
@@ -25,9 +26,9 @@ extension VerifiedRuns {
         case .partialRestore(let restore):
             repeatWithdrawals(in: restore, &record)
             repeatRejections(in: restore, &record)
-        case .creation, .retirement, .redefinition, .reranking, .deletion, .undeletion, .projectErasure, .purge,
-            .closing,
-            .levelClear:
+        case .redefinition(let whole, let new), .reranking(let whole, let new):
+            keepVerification(of: whole, before: new, &record)
+        case .creation, .retirement, .deletion, .undeletion, .projectErasure, .purge, .closing, .levelClear:
             break
         }
     }

@@ -73,7 +73,7 @@ package struct VerifiedRuns {
 
     /// Lets a run wait for the leaderboard's verifier.
     func enqueue(_ stored: StoredRun, in whole: Leaderboard, _ record: inout RecordBuilder) {
-        let rule = whole.form.definition.contest.runs?.verification ?? .init()
+        let rule = whole.lastVerification ?? .init()
         var stored = stored
         stored.run.state = rule.verifier == .server ? .pending : .review
         stored.run.expiresAt = whole.time(at: record.time).advanced(by: .seconds(rule.waitSeconds))

@@ -8,7 +8,9 @@ extension Submitter {
         of operation: SubmissionOperation, in leaderboard: Leaderboard, _ passage: Passage,
         _ record: inout RecordBuilder
     ) throws(Refusal) {
-        if leaderboard.form.rankingsOff.contains(.scores), passage.isChecked { try requireLevel(of: operation, leaderboard) }
+        if leaderboard.form.rankingsOff.contains(.scores), passage.isChecked {
+            try requireLevel(of: operation, leaderboard)
+        }
         if operation.attributes.isEmpty { return }
         try leaderboard.check(attributes: operation.attributes, allowingUnlisted: !passage.isChecked)
         guard leaderboard.form.hasLevels, passage.isChecked else { return }
@@ -20,7 +22,8 @@ extension Submitter {
     private func requireLevel(of operation: SubmissionOperation, _ whole: Leaderboard) throws(Refusal) {
         guard whole.levels(of: operation.attributes).isEmpty, let name = whole.form.definition.runDimensions.min()
         else { return }
-        throw .invalid("dimensions.\(name)", "missing_field", "This leaderboard ranks only levels, so a score needs one.")
+        throw .invalid(
+            "dimensions.\(name)", "missing_field", "This leaderboard ranks only levels, so a score needs one.")
     }
 
     /// Also gives the score its key.
@@ -42,7 +45,8 @@ extension Submitter {
     @inline(__always)
     func isRun(_ operation: SubmissionOperation, ticket: UnsafeRawBufferPointer, in leaderboard: Leaderboard) -> Bool {
         leaderboard.form.hasRunRule || !ticket.isEmpty
-            || shard.mayHaveNotes && operation.version > 1 && leaderboard.hasUnverifiedScores
+            || shard.mayHaveNotes && operation.version > 1
+                && (leaderboard.hasUnverifiedScores || leaderboard.verifiesRuns(at: operation.at))
     }
 
     /// Returns nil if the run has and needs none.
@@ -52,7 +56,7 @@ extension Submitter {
         from origin: Origin, _ passage: Passage, _ record: borrowing RecordBuilder
     ) throws(Refusal) -> Ticket? {
         if shard.atomicSubmissions.demand != nil,
-            !text.isEmpty || needsVerifier(ticket: text, in: whole, from: origin, passage)
+            !text.isEmpty || needsVerifier(operation, ticket: text, in: whole, from: origin, passage)
         {
             throw .objection(.runNotAtomic)
         }
@@ -60,10 +64,13 @@ extension Submitter {
         return try shard.tickets.check(text, for: &operation, isFromPlayer: isFromPlayer, in: whole, at: record.time)
     }
 
-    func needsVerifier(ticket: UnsafeRawBufferPointer, in whole: Leaderboard, from origin: Origin, _ passage: Passage)
+    func needsVerifier(
+        _ operation: SubmissionOperation, ticket: UnsafeRawBufferPointer, in whole: Leaderboard, from origin: Origin,
+        _ passage: Passage
+    )
         -> Bool
     {
-        isUntrusted(ticket: ticket, from: origin, passage) && whole.verifiesRuns
+        isUntrusted(ticket: ticket, from: origin, passage) && whole.verifiesRuns(at: operation.at)
     }
 
     private func isUntrusted(ticket: UnsafeRawBufferPointer, from origin: Origin, _ passage: Passage) -> Bool {

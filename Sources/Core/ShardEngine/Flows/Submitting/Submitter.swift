@@ -67,7 +67,7 @@ package struct Submitter {
         let lateSeasons = limitTime(of: &operation, from: origin, in: leaderboard, now: now)
         try lateSeasons.withBytes { lateSeasons throws(Refusal) in
             operation.lateSeasons = lateSeasons
-            let isVerified = isRun && needsVerifier(ticket: text, in: leaderboard, from: origin, passage)
+            let isVerified = isRun && needsVerifier(operation, ticket: text, in: leaderboard, from: origin, passage)
             let run = isRun ? try arrival(of: &operation, ticket, isVerified: isVerified, leaderboard, &record) : nil
 
             let share = try checkRoom(for: operation, in: leaderboard, passage, at: record.time)

@@ -71,12 +71,14 @@ package struct WinnerPage: Hashable, FieldCoded {
         /// The cohort or clan within the ranking, and the row within that.
         package var section = 0
         package var row = 0
+        /// Set behind the last ranking: the next claim to look at, by the rest of its note's key.
+        package var claim: [UInt8]?
 
-        package init() {}
+        package init(claim: [UInt8]? = nil) { self.claim = claim }
 
-        package static let layout = Layout(Self.init).then(
+        package static let layout = Layout({ Self() }).then(
             .count(\.ranking, atMost: 1 << 10), .count(\.dimension, atMost: 1 << 10), .count(\.value, atMost: 1 << 31),
-            .count(\.section, atMost: 1 << 31), .count(\.row, atMost: 1 << 31))
+            .count(\.section, atMost: 1 << 31), .count(\.row, atMost: 1 << 31), .optionalBytes(\.claim))
     }
 
     /// Nil if the window has no such season, as before an event starts.

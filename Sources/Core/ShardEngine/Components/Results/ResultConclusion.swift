@@ -81,7 +81,7 @@ extension Results {
         toSummarize slot: Leaderboard.SeasonSlot, of whole: Leaderboard, at now: Timestamp, pins: inout [AnyObject]
     ) -> [MissingPiece] {
         let first: [RewardScope] = [.leaderboard] + (whole.mainScope(of: slot).map { [$0] } ?? [])
-        let scopes = first.map { ($0, WinnerPage.Place()) } + rankings(of: slot, in: whole, from: .init()).scopes
+        let scopes = first + rankings(of: slot, in: whole, from: .init()).scopes.map(\.0)
         return missing(toVisit: scopes, slot, whole.key, now, &pins)
     }
 

@@ -2,12 +2,11 @@ package import Leaderboards
 package import ShardModel
 
 // The winners of all rankings of a season as one list: the standings, the clans, the scores or cohorts, then each level.
+// Last come the players who have claimed a prize and have since lost the rank for it, as after an unban.
 extension Results {
     /// How many rankings with rewards one step visits, and how many rows and levels it may look at in vain.
     private static let rankingCountMax = 32
     private static let missCountMax = 4096
-    /// How far behind the last winner a player who has claimed is still found. An unban can move them there.
-    private static let displacementMax = 100
 
     /// The next pieces to load for `winners`.
     package func missing(
@@ -15,7 +14,11 @@ extension Results {
         pins: inout [AnyObject]
     ) -> [MissingPiece] {
         guard let selected = try? select(key, season, now: now), let slot = selected.slot else { return [] }
-        return missing(toVisit: rankings(of: slot, in: selected.leaderboard, from: start).scopes, slot, key, now, &pins)
+        let whole = selected.leaderboard
+        let scopes =
+            start.claim.map { claims(of: slot, in: whole, from: $0).found.map(\.scope) }
+            ?? rankings(of: slot, in: whole, from: start).scopes.map(\.0)
+        return missing(toVisit: scopes, slot, key, now, &pins)
     }
 
     /// One step through the list, of everybody or of one player. Precondition: its pieces are loaded.
@@ -40,44 +43,87 @@ extension Results {
         at now: Timestamp, into page: inout WinnerPage
     ) -> WinnerPage.Place? {
         let slot = whole.seasons[index]
+        if let key = start.claim { return listDisplaced(index, of: whole, from: key, limit, at: now, into: &page) }
         let (scopes, next) = rankings(of: slot, in: whole, from: start)
-        let slack = whole.hasClaims(in: slot) ? Self.displacementMax : 0
         var missCount = 0
         for (scope, first) in scopes {
             guard shard.missing(for: whole.key, slot.selector(scope), now: now).isEmpty else { return first }
             guard let winners = winners(of: scope, inSeasonAt: index, of: whole, at: now) else { continue }
-            var (place, gap) = (first, 0)
-            while user != nil || winners.mayHaveWinners(fromSection: place.section, slack: slack / 10) {
-                // Not within a gap, which the next step would begin again.
-                if missCount >= Self.missCountMax, gap == 0 { return place }
+            var place = first
+            while user != nil || winners.mayHaveWinners(fromSection: place.section) {
+                if missCount >= Self.missCountMax { return place }
                 let withheldCount = winners.withheldCount
                 let player = user ?? winners.users(inSection: place.section, at: place.row..<place.row + 1).first
-                if let prize = player.flatMap(winners.prize) {
+                if let player, let prize = winners.prize(of: player), user != nil || winners.earnsPrize(player) {
                     if page.winners.count == limit { return place }
                     page.winners.append(prize)
-                    gap = 0
                 } else if winners.withheldCount > withheldCount {
                     page.withheldCount += 1
                     missCount += 1
                 } else {
                     // Nobody earns a prize after somebody who doesn't.
-                    (missCount, gap) = (missCount + 1, gap + 1)
-                    if player == nil || gap > slack { (place.section, place.row, gap) = (place.section + 1, -1, 0) }
+                    (missCount, place.section, place.row) = (missCount + 1, place.section + 1, -1)
                 }
                 if user != nil { break }
                 place.row += 1
             }
         }
-        return next
+        guard next == nil, user == nil, whole.hasClaims(in: slot) else { return next }
+        return listDisplaced(index, of: whole, from: [], limit, at: now, into: &page)
+    }
+
+    private func listDisplaced(
+        _ index: Int, of whole: Leaderboard, from start: [UInt8], _ limit: Int, at now: Timestamp,
+        into page: inout WinnerPage
+    ) -> WinnerPage.Place? {
+        let slot = whole.seasons[index]
+        let (found, next) = claims(of: slot, in: whole, from: start)
+        var known: [RewardScope: Winners?] = [:]
+        for (key, user, scope) in found {
+            if known[scope] == nil {
+                guard shard.missing(for: whole.key, slot.selector(scope), now: now).isEmpty else {
+                    return .init(claim: key)
+                }
+                known[scope] = .some(winners(of: scope, inSeasonAt: index, of: whole, at: now))
+            }
+            guard let winners = known[scope] ?? nil, !winners.earnsPrize(user), let prize = winners.prize(of: user),
+                prize.score != nil
+            else { continue }
+            if page.winners.count == limit { return .init(claim: key) }
+            page.winners.append(prize)
+        }
+        return next.map { .init(claim: $0) }
+    }
+
+    /// The claims that a step visits, and the key of the next.
+    private func claims(of slot: Leaderboard.SeasonSlot, in whole: Leaderboard, from start: [UInt8])
+        -> (found: [(key: [UInt8], user: [UInt8], scope: RewardScope)], next: [UInt8]?)
+    {
+        let prefix = slot.note.claimPrefixes[0]
+        var found: [(key: [UInt8], user: [UInt8], scope: RewardScope)] = []
+        var (scopes, next) = (Set<RewardScope>(), [UInt8]?.none)
+        whole.members.notes.forEach(from: prefix + start) { key, _ in
+            guard key.starts(with: prefix), let user = Note.player(inKey: key).map({ Array($0) }) else { return false }
+            let (rest, scope) = (Array(key.dropFirst(prefix.count)), slot.note.scope(inKey: key, of: user))
+            scopes.insert(scope)
+            if found.count == Self.missCountMax / 4 || scopes.count > Self.rankingCountMax {
+                next = rest
+                return false
+            }
+            found.append((rest, user, scope))
+            return true
+        }
+        return (found, next)
     }
 
     func missing(
-        toVisit scopes: [(RewardScope, WinnerPage.Place)], _ slot: Leaderboard.SeasonSlot, _ key: LeaderboardKey,
-        _ now: Timestamp, _ pins: inout [AnyObject]
+        toVisit scopes: [RewardScope], _ slot: Leaderboard.SeasonSlot, _ key: LeaderboardKey, _ now: Timestamp,
+        _ pins: inout [AnyObject]
     ) -> [MissingPiece] {
         guard let whole = shard.inMemory(key) else { return [] }
         var (pieces, seen) = ([MissingPiece](), Set<MissingPiece>())
-        for (scope, _) in scopes {
+        var visited: Set<RewardScope> = []
+        for scope in scopes where visited.insert(scope).inserted {
             let selector = slot.selector(scope)
             // Folding a level would drop the season that is loaded for this.
             if let number = shard.levelNumber(of: selector, in: whole), let level = try? shard.loaded(number) {

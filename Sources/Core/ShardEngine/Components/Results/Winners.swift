@@ -42,15 +42,12 @@ final class Winners {
     }
 
     /// Whether a section or any after it may have winners.
-    ///
-    /// - Parameter slack: how many ranks a clan may have lost since its members claimed
-    func mayHaveWinners(fromSection section: Int, slack: Int) -> Bool {
+    func mayHaveWinners(fromSection section: Int) -> Bool {
         guard section < sectionCount else { return false }
         guard let clans, let rank = clans.clans(at: section..<section + 1).first.flatMap(clans.row)?.rank else {
             return true
         }
-        let ahead = max(rank - 1 - slack, 0)
-        return rewards.contains { $0.reaches(Rank(ahead + 1), ahead: ahead, of: clans.count, league: nil) }
+        return rewards.contains { $0.reaches(Rank(rank), ahead: rank - 1, of: clans.count, league: nil) }
     }
 
     /// The visible players at some offsets of the whole ranking, and whether more follow.
@@ -97,6 +94,13 @@ final class Winners {
         place.reward = rewards[earned]
         if let claim = place.claim { place.isUpgradable = earned < rewards.firstIndex(of: claim.reward) ?? 0 }
         return place
+    }
+
+    /// Whether a player's rank earns a prize, even one that is held.
+    func earnsPrize(_ user: [UInt8]) -> Bool {
+        let count = withheldCount
+        defer { withheldCount = count }
+        return place(of: user)?.reward != nil || withheldCount > count
     }
 
     /// What a player has claimed, or else can claim.

@@ -323,6 +323,7 @@ class Board:
 
     def clear_level(self, car: str, now: datetime) -> None:
         self.levels.cleared_at[car] = now
+        self.snapshots.note_score(now)
         for table in [self.all_time] + [season.table for season in self.seasons() if not season.is_sealed]:
             players = set(table.entries)
             for user, scores in table.scores.items():

@@ -67,6 +67,14 @@ package struct LevelClearing {
         try record.requireRoomForClosing()
         shard.closeLaggingSeasons(of: level, in: whole, into: &record)
         try shard.takeDueSnapshots(of: level, into: &record)
+        // Like a score, a clear gives its period a snapshot. Otherwise the one before would stand for it.
+        guard whole.form.hasSnapshots else { return }
+        let now = whole.time(at: record.time)
+        for window in whole.definition.windows where window.snapshotsKept != nil {
+            guard let season = try shard.seasonToOpen(of: window, at: now, in: whole, now: now) else { continue }
+            shard.open(season, of: window, in: whole, into: &record)
+        }
+        shard.matchSeasons(of: level, to: whole, at: now, onlySnapshots: true, into: &record)
     }
 
     private func removePlayers(

@@ -95,11 +95,12 @@ extension Shard {
     }
 
     /// Opens or closes the level's seasons at `instant`, so that they match those of the whole.
-    private func matchSeasons(
-        of level: Leaderboard, to whole: Leaderboard, at instant: Timestamp, into record: inout RecordBuilder
+    func matchSeasons(
+        of level: Leaderboard, to whole: Leaderboard, at instant: Timestamp, onlySnapshots: Bool = false,
+        into record: inout RecordBuilder
     ) {
         if !level.isOrderedByTime { orderByTime(level, into: &record) }
-        for window in whole.definition.windows {
+        for window in whole.definition.windows where !onlySnapshots || level.showsAllTime(window.name) {
             // A run counts for the next snapshot, whatever its date.
             let instant = window.snapshotsKept == nil ? instant : whole.time(at: record.time)
             guard let index = whole.index(ofSeasonAt: instant, window: window.name) else { continue }

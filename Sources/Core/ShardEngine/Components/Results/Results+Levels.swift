@@ -58,7 +58,8 @@ extension Results {
         _ = advance(LevelPass(season: slot.name), in: whole, &record) { _ in true }
     }
 
-    /// Nil if the ranking has no entries in the season. Precondition: its pieces are loaded.
+    /// Nil if the ranking has no entries in the season, or the season has no standings. Its window can't be the reason,
+    /// since a season that a result needs outlives it. Precondition: its pieces are loaded.
     func winners(of scope: RewardScope, inSeasonAt index: Int, of whole: Leaderboard, at now: Timestamp)
         -> Winners?
     {

@@ -37,7 +37,9 @@ extension Shard {
             if selector.season != nil { throw .unknownSeason }
             return BoardView(board: owner?.allTime, season: nil, sharesRanks: sharesRanks)
         }
-        guard whole.form.windowNames.contains(window) else { throw .unknownWindow }
+        guard whole.form.windowNames.contains(window) || whole.slotOutlivingWindow(selector, now: now) != nil else {
+            throw .unknownWindow
+        }
         if whole.showsAllTime(window), try whole.isRunning(selector, now: now) {
             return BoardView(
                 board: owner?.allTime, season: try whole.season(of: selector, now: now), sharesRanks: sharesRanks)

@@ -55,9 +55,26 @@ extension Leaderboard {
         return named
     }
 
+    /// The selected season of a window that was removed, for as long as its result needs it.
+    func slotOutlivingWindow(_ selector: BoardSelector, now: Timestamp) -> SeasonSlot? {
+        guard let window = selector.window, !kind.isLevel else { return nil }
+        let slot =
+            if let id = selector.season, id != BoardSelector.previousSeason {
+                index(ofSeason: id, window: window).map { seasons[$0] }
+            } else {
+                closedCells(of: window).last.map { seasonSlots.cells[$0] }
+            }
+        return slot.flatMap {
+            Components.needs($0, of: self, whole: self, at: form.definition.realTime(of: now)) ? $0 : nil
+        }
+    }
+
     /// The selected season, whether it had scores or not. Nil if there is none.
     func season(of selector: BoardSelector, now: Timestamp) throws(Refusal) -> Season? {
-        guard let window = definition.windows.first(where: { $0.name == selector.window }) else { throw .unknownWindow }
+        guard let window = definition.windows.first(where: { $0.name == selector.window }) else {
+            guard let slot = slotOutlivingWindow(selector, now: now) else { throw .unknownWindow }
+            return slot.season
+        }
         switch selector.season {
         // An event that is over shows its final ranking.
         case nil: return latestSeason(of: window, at: now)

@@ -119,7 +119,22 @@ struct ChatReporter {
             lastTotal = page.total
             try await clock.sleep(for: Self.pause)
         }
-        return try await isRepeatedLater() ? .skip(reason: "a later message replaces it") : .post(announcement)
+        if try await isRepeatedLater() { return .skip(reason: "a later message replaces it") }
+        announcement.mainLeader = try await mainLeader(definition)
+        return .post(announcement)
+    }
+
+    /// Nil unless the main ranking is the standings or the clans, whose leads have no events.
+    private func mainLeader(_ definition: LeaderboardDefinition) async throws -> Entry? {
+        guard let main = definition.mainRanking(in: board.window).flatMap(board.selecting(named:)),
+            main.isStandings || main.clanDimension != nil
+        else { return nil }
+        let page = try await unlessRefused {
+            try await leaderboards.page(key, main, .from(offset: 0, limit: 1), ReadOptions())
+        }
+        guard var leader = page?.entries.first else { return nil }
+        if !leader.isClan { leader.name = try await names.publicNames(of: [leader.user], in: key.project)[leader.user] }
+        return leader
     }
 
     private func isInBatch() async throws -> Bool {

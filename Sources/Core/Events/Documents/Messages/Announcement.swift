@@ -35,6 +35,8 @@ package struct Announcement {
     private static let places = ["1st", "2nd", "3rd"]
 
     package var podium = Podium.players
+    /// Who leads the standings or the clans, for a lead in another ranking.
+    package var mainLeader: Entry?
     /// Whether another player had the same rank first.
     package var isTied = false
     /// Whether the former leader is known to be still visible.
@@ -70,7 +72,9 @@ package struct Announcement {
         if let value = data.string(at: "value") { title += ", \(levelTitle ?? Self.inert(value))" }
         let season = data.string(at: "season") ?? ""
         let ranking = season.isEmpty ? title : "\(title) (\(season))"
-        func feat(_ words: String) -> String { "\(player(data)) \(words) with \(score(data)) on \(ranking)." }
+        func feat(_ words: String) -> String {
+            "\(player(data)) \(words) with \(score(data)) on \(ranking).\(mainLeader.map(lead) ?? "")"
+        }
         switch type {
         case "leader.changed", "level.leader_changed":
             if isTied { return feat("tied for the \(scope)lead") }
@@ -90,6 +94,12 @@ package struct Announcement {
         case "review.opened": return "A score by \(player(data)) on \(title) is waiting for review."
         default: return nil
         }
+    }
+
+    private func lead(of leader: Entry) -> String {
+        let id = EventDocument.text(of: leader.user)
+        if leader.isClan { return " Of the clans, \(Self.inert(id)) is first with \(score(leader.score))." }
+        return " Overall, \(Self.inert(leader.name ?? GuestLabel.text(for: id))) is first with \(total(leader.score))."
     }
 
     private var window: String? { data.string(at: "window") }

@@ -4,6 +4,8 @@ package import EventHistories
 package import Events
 import Formats
 import Leaderboards
+import NodeCalls
+import ShardModel
 package import UseCases
 
 /// What the admin API asks about webhooks.
@@ -86,6 +88,7 @@ extension Administration {
         let secret = WebhookSecret(random: random(WebhookSecret.byteCount))
         let endpoint = try new.applied(
             to: WebhookEndpoint(id: newID(), url: "", secret: secret.text, createdAt: clock()))
+        try requireEvents(of: endpoint, besides: [])
         _ = try await changeProject(id, .configure, call) { try $0.adding(endpoint) }
         let created = try await self.endpoint(endpoint.id, of: id, call)
         return (created, secret.text)
@@ -97,8 +100,21 @@ extension Administration {
         if let url = edit.url, let problem = try webhooks().rules.problem(withURL: url) {
             throw AdminProblem(field: "url", problem)
         }
+        if edit.types != nil {
+            let current = try await endpoint(id, of: project, call).endpoint
+            try requireEvents(of: edit.applied(to: current), besides: current.types)
+        }
         _ = try await changeProject(project, .configure, call) { try $0.changing(id, by: edit) }
         return try await endpoint(id, of: project, call)
+    }
+
+    /// A studio that pays from `result.settled` would miss the seasons that settle while it can't be made.
+    private func requireEvents(of endpoint: WebhookEndpoint, besides former: [String]) throws {
+        let type = EventType.resultSettled.name
+        guard endpoint.format == .standard, endpoint.types.contains(type), !former.contains(type),
+            hooks.history?.service?.clusterSupports(revision: 4) == false
+        else { return }
+        throw AdminProblem(field: "types", "\(type) will be available once all nodes have been upgraded.")
     }
 
     package func rotateEndpoint(

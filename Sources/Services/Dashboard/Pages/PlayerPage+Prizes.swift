@@ -17,14 +17,17 @@ extension PlayerPage {
     private static let prizeBoardCountMax = 10
     private static let prizeSeasonCountMax = 4
 
-    /// Those of the latest closed seasons, on the first leaderboards with rewards. What is unavailable is left out.
-    static func prizes(_ context: RequestContext, of user: [UInt8], among standings: [Standing]) async -> [Prize] {
+    /// Those of the latest closed seasons, on the first leaderboards with rewards.
+    static func prizes(_ context: RequestContext, of user: [UInt8], among standings: [Standing]) async throws -> [Prize]
+    {
+        guard context.service.clusterSupports(revision: 4), !context.service.hasOlderRegions else { return [] }
         var seen: Set<LeaderboardKey> = []
         let boards = standings.map(\.board).filter {
             !$0.definition.contest.rewards.isEmpty && seen.insert($0.key).inserted
         }
-        let found: [[Prize]] = await Array(boards.prefix(prizeBoardCountMax)).concurrentMap { board in
-            (try? await prizes(of: user, on: board, context)) ?? []
+        let found: [[Prize]] = try await Array(boards.prefix(prizeBoardCountMax)).concurrentMap { board in
+            // A refusal means that it was deleted or changed just now.
+            do { return try await prizes(of: user, on: board, context) } catch ServiceError.refused { return [] }
         }
         return Array(found.joined())
     }

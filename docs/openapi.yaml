@@ -2097,6 +2097,7 @@ components:
             reached_at: {type: string, format: date-time}
             device_at: {type: string, format: date-time, description: "The time submitted with a player token, if it exceeded the maximum offline age."}
             run_dimensions: {type: object, additionalProperties: {type: string}}
+            rankings_off: {type: array, items: {enum: [scores, all-time]}, description: The rankings that were turned off when the score arrived.}
             value: {type: string, description: "In the events of a level, the value of its `dimension`."}
             previous_leader:
               type: object
@@ -2223,7 +2224,7 @@ components:
         started_at: {type: string, format: date-time}
         kept_until: {type: string, format: date-time}
         rules: {$ref: "#/components/schemas/Definition", description: "The definition of the inactive ranking, which players don't see."}
-        also_changes: {type: array, items: {enum: [title, format, unit, dimensions, max_attachment_bytes, builds, rewards, hold_claims, tournament, groups, standings, runs, main_ranking, expire]}, description: What the next adopt or undo changes besides rankings.}
+        also_changes: {type: array, items: {enum: [title, format, unit, dimensions, max_attachment_bytes, builds, rewards, hold_claims, tournament, groups, standings, runs, main_ranking, rankings_off, expire]}, description: What the next adopt or undo changes besides rankings.}
         rule_warnings: {type: array, items: {type: string}, description: The review rules that the next adopt or undo would invert or disable.}
         comparison: {$ref: "#/components/schemas/Comparison", description: "Available once the replay is ready. It compares the first window's current season, or else all-time."}
     RankChanges:
@@ -3409,6 +3410,7 @@ components:
         standings: {$ref: "#/components/schemas/StandingsRule"}
         runs: {$ref: "#/components/schemas/RunRule"}
         main_ranking: {type: [string, "null"], description: "The ranking that the leaderboard is about: `scores`, `standings`, `clans`, `cohort` or a level such as `track:alps`. Defaults to the first that it has of standings, clans and cohorts, and otherwise to `scores`. With only levels, there is none."}
+        rankings_off: {type: [array, "null"], maxItems: 2, items: {enum: [scores, all-time]}, description: "The rankings that mean nothing in the game: `scores` is the mix of all levels, and `all-time` every ranking without a window. Reading one returns `ranking_off`, and its entries don't count toward the plan."}
         hold_claims: {enum: [reviews, confirmation, null], description: "Holds a closed season's claims until its open reviews are decided, or until a moderator confirms the result."}
         max_attachment_bytes: {type: [integer, "null"], minimum: 0, maximum: 1048576, description: "The largest attachment that a score may have. 0 allows none, and null 1 MiB."}
     RunRule:

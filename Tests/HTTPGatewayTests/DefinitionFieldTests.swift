@@ -23,7 +23,8 @@ struct DefinitionFieldTests {
              "expire": {"idle_days": 30, "seasons_kept": 5}, "max_attachment_bytes": 100,
              "builds": {"refused": ["1.0"], "required": true}, "tournament": {"attempts": 3},
              "rewards": [{"name": "gold", "rank": 1}], "hold_claims": "reviews", "groups": [{"dimension": "clan"}],
-             "standings": {"points": [3, 1]}, "runs": {"required": true}, "main_ranking": "clans"}
+             "standings": {"points": [3, 1]}, "runs": {"required": true}, "main_ranking": "clans",
+             "rankings_off": ["all-time"]}
             """
         return try read(Array(text.utf8).withUnsafeBytes { try JSONValue($0) })
     }

@@ -41,7 +41,7 @@ WORDS: dict[str, list[Any]] = {
     "window": ["weekly", "weekly", "days", "all_time"], "season": ["2026-W47", "2026-W48", "current", "previous"],
     "name": ["clan", "weekly", "car"], "names": ["tin", "gold", "iron", "lead"], "league": ["tin"], "match": ["clan", "owls"],
     "dimension": ["clan", "car"], "dimensions": ["clan", "car"], "by": ["clan", "car"], "group": ["owls", "bats"],
-    "level": ["red"], "main_ranking": ["scores", "clans", "standings", "cohort", "car:red"],
+    "level": ["red"], "rankings_off": ["all-time"], "main_ranking": ["scores", "clans", "standings", "cohort", "car:red"],
     "ranking": ["main", "scores", "clans", "standings", "cohort", "car:red", "clans.clan", "clan:owls", "cohort:1"],
     "dimension:value": ["clan:owls", "cohort:1", "car:red"], "build": ["1.0", "0.9"], "refused": ["0.9"], "attachment": ["YQ==", ""],
     "date-time": ["2026-11-25T12:00:00Z", "2026-11-18T12:00:00Z", "2026-11-20T01:00:00+01:00", "2026-12-30T00:00:00Z"],

@@ -148,3 +148,51 @@ class SeasonTerms(BoardTest):
         self.go("04T03:00")
         self.do("POST /levels/alps/clear")
         self.assertEqual(self.prize("bob", standings="true"), "cup")
+
+    def test_its_prizes_outlast_its_window(self):
+        self.start("gone", grace=0, **RACES)
+        self.race()
+        self.go("04T00:05")
+        self.do("PATCH", {"windows": [], "rewards": []})
+        self.node.restart(orderly=True)
+        self.assertEqual([row["user"] for row in self.do("GET /winners", window="day")["winners"]], ["bob"])
+        self.assertEqual(self.prize("bob", standings="true"), "cup")
+        self.go("05T00:05")
+        self.assertEqual(self.prize("ann", standings="true"), "unknown_window")
+
+    def test_a_re_ranking_waits_for_the_closing(self):
+        self.start("reranked", rewards=[GOLD])
+        self.play(ann=5, bob=5)
+        self.go("04T00:05")
+        path = f"/replays/{self.do('POST /replays', {'tie': 'last'})['id']}"
+        self.node.catch_up("feed", "replays")
+        self.assertIn("2031-03-03 has ended", self.node.on("reranked", f"POST {path}/adopt")["detail"])
+        self.go("04T03:00")
+        self.do(f"POST {path}/adopt")
+        self.node.catch_up("feed", "replays")
+        self.assertEqual((list(self.scores("reranked")), self.prize("ann")), (["bob", "ann"], "gold"))
+
+    def test_its_winners_are_verified_after_that_is_turned_off(self):
+        for name, time in (("ended", "04T00:05"), ("closed", "04T03:00")):
+            with self.subTest(name):
+                self.start(name, rewards=[GOLD], runs={"verify": {"by": "moderator", "top": 1}})
+                self.play(ann=9)
+                self.assertNotIn("code", self.submit(name, "bob", 8, run=self.do("POST /runs", {"user": "bob"})["ticket"]))
+                self.go(time)
+                self.do("PATCH", {"runs": {"verify": None}})
+                self.go("04T03:30")
+                self.do("PUT /hidden/ann")
+                self.assertEqual(self.prize("bob"), "claims_held")
+                self.node.catch_up("due_work")
+                (run,) = self.do("GET /runs")["runs"]
+                self.do(f"POST /runs/{run['id']}/verdict", {"verdict": "accept"})
+                self.assertEqual(self.prize("bob"), "gold")
+
+    def test_a_late_run_is_verified_after_that_is_turned_off(self):
+        self.start("tardy", rewards=[GOLD], runs={"seed": "season", "ticket_seconds": 86400, "verify": {"by": "moderator"}})
+        self.play(ann=5)
+        ticket = self.do("POST /runs", {"user": "bob"})["ticket"]
+        self.go("04T00:05")
+        self.do("PATCH", {"runs": {"verify": None}})
+        self.assertTrue(self.submit("tardy", "bob", 99, run=ticket, at="2031-03-03T23:00:00Z").get("pending"))
+        self.assertNotIn("pending", self.submit("tardy", "cid", 99, run=self.do("POST /runs", {"user": "cid"})["ticket"]))

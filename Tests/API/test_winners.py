@@ -173,6 +173,17 @@ class Winners(WinnersTest):
             self.assertEqual(self.claim_all("cid", "once"), ["scores"])
         self.assertEqual(self.winners(limit=1), [("scores", "ann", "gold", 1), ("scores", "cid", "gold", 1)])
 
+    def test_a_paid_winner_stays_listed_however_far_a_strike_moves_them(self):
+        self.start("fallen", rewards=[{"name": "gold", "rank": 1}])
+        self.score({}, **{f"p{number}": 10 + number for number in range(300)})
+        self.play(eve=1)
+        self.play(eve=999)
+        self.next_day()
+        self.assertEqual(self.claim_all("eve", "once"), ["scores"])
+        self.node.catch_up("feed")
+        self.do(f"PUT /strikes/{self.do('GET /scores/eve')['scores'][0]['id']}")
+        self.assertEqual(self.winners(limit=1), [("scores", "p299", "gold", 1), ("scores", "eve", "gold", 1)])
+
     def test_claiming_all_says_that_a_prize_waits_for_its_verdict(self):
         self.start("checked", rewards=[{"name": "gold", "rank": 1}], runs={"verify": {"by": "server", "top": 1}})
         self.play(ann=9)

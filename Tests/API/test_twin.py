@@ -51,7 +51,7 @@ OUTCOMES = [
     "winners paged", "winner in standings", "winner in clans", "winner in clans.country", "winner in scores", "winner in cohort",
     "winner in car", "several prizes claimed", "rest of the prizes claimed", "missing_field", "clan reward.claimed",
     "result of standings", "result of clans", "result of cohort", "result of scores", "result of car", "passed in a cohort",
-    "ranking respelled", "ranking clans", "ranking cohort", "ranking standings", "ranking car",
+    "ranking_off", "ranking respelled", "ranking clans", "ranking cohort", "ranking standings", "ranking car",
     "main ranking standings", "main ranking clans", "main ranking cohort", "main ranking scores"]
 
 LEVEL_SEEDS = range(FIRST_LEVEL_SEED, FIRST_LEVEL_SEED + 6)

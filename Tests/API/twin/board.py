@@ -130,10 +130,12 @@ class Board:
     def rewards(self, season: Season) -> list[Document]:
         return [reward for reward in self.rules(season)["rewards"] if reward["window"] == season.window]
 
-    def has_result(self, season: Season) -> bool:
+    def has_prizes(self, season: Season) -> bool:
         has_leagues = season.window == "day" and "leagues" in self.definition.get("tournament", {})
-        has_prizes = bool(self.rewards(season) or has_leagues or self.rules(season).get("hold_claims"))
-        return season.is_sealed and not season.is_backfill and has_prizes
+        return bool(self.rewards(season) or has_leagues or self.rules(season).get("hold_claims"))
+
+    def has_result(self, season: Season) -> bool:
+        return season.is_sealed and not season.is_backfill and self.has_prizes(season)
 
     def settles(self, season: Season) -> bool:
         """A tournament that closes after its duration does so even without prizes."""

@@ -34,6 +34,10 @@ def by_section(rows: list[Any]) -> list[Any]:
     return [row for _, kind in kinds for _, part in sorted(kind) for row in part]
 
 
+def by_player(rows: list[Any]) -> list[Any]:
+    return sorted(rows, key=lambda row: (row["user"], row["ranking"]))
+
+
 def label(item: Any) -> Any:
     return next((item[name] for name in ("user", "group", "season", "id") if name in item), "") if isinstance(item, dict) else item
 

@@ -170,7 +170,7 @@ class History(SocialSteps, ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps
         if interruption == "kill":
             self.delete_by_mistake("duel" if self.name == "race" else "race", 0.5)
             self.retry: Step = self.retry_unanswered
-            if self.name in self.replays and self.chance.random() < 0.5:
+            if self.name in self.replays and self.chance.random() < 0.5 and not self.replays[self.name].must_wait(self.now):
                 self.wait_for_replay(self.replays[self.name])
                 self.retry = self.retry_exchange
             elif "runs" in self.features and self.chance.random() < 0.85:

@@ -60,7 +60,9 @@ class ReplaySteps(ScoreSteps):
         request, found = f"GET /replays/{replay.id}", {}
 
         def problem() -> str | None:
-            found.update(self.check(request, lambda: {"problem": None}))
+            found.update(self.check(request, dict))
+            if found.get("problem") and "has ended, and keeps its rules" not in found["problem"]:
+                raise MismatchError(f"{self.target(request)} has the problem {found['problem']!r}")
             return None if found["state"] == ("adopted" if replay.is_adopted else "ready") else f"the replay stays {found['state']}"
 
         if problem():
@@ -73,6 +75,11 @@ class ReplaySteps(ScoreSteps):
         """The preview must announce every ranking that changes."""
         board, action = self.board, replay.action
         preview = self.wait_for_replay(replay).get("comparison")
+        if replay.must_wait(self.now):
+            if replay.changes_order:
+                self.check(f"POST /replays/{replay.id}/{action}", lambda: {"code": "replay_failed"})
+                self.seen["replay waited for a closing"] += 1
+            return
         before = self.all_rows()
         self.check(f"POST /replays/{replay.id}/{action}", model)
         changed = {name for name, rows in self.all_rows().items() if rows != before[name]}

@@ -1,6 +1,7 @@
 """A replay changes the rules by which tables fold their scores, and nothing else."""
 
 from dataclasses import dataclass, field
+from datetime import datetime
 
 from laureld import Document
 
@@ -34,6 +35,15 @@ class Replay:
     @property
     def action(self) -> str:
         return "undo" if self.is_adopted else "adopt"
+
+    @property
+    def changes_order(self) -> bool:
+        return self.other.get("tie", self.board.definition["tie"]) != self.board.definition["tie"] or "until" in self.body
+
+    def must_wait(self, now: datetime) -> bool:
+        """Whether it may change the rules of a season that has ended, and will have a result."""
+        changes_rules = "closed_results" not in self.body and self.body.keys() - {"without_users"}
+        return bool(changes_rules) and any(map(self.board.has_prizes, self.board.waiting_seasons(now)))
 
     def protected(self) -> set[Table]:
         return {season.table for season in self.board.seasons() if self.board.settles(season) and "closed_results" not in self.body}

@@ -138,8 +138,13 @@ class Payout:
                 **(self.score(user) if user in self.places else {}), **(self.prize(user) or {})}
 
     def rows(self, user: str | None = None) -> list[Document]:
-        users = [user] if user else sorted(self.places, key=lambda each: self.cohort(each) or "")
+        earners = [each for each, place in self.earned.items() if place["reward"]]
+        users = [user] if user else sorted(earners, key=lambda each: self.cohort(each) or "")
         return [self.row(each) for each in users if self.prize(each)]
+
+    def displaced(self) -> list[Document]:
+        """The players who have claimed, and whose rank earns nothing now."""
+        return [self.row(user) for user, place in self.earned.items() if user in self.claims and not place["reward"]]
 
     def podium(self) -> list[Document]:
         return [{name: place[name] for name in ("user", "rank", "reward")} | self.score(user)

@@ -5,7 +5,7 @@ from collections.abc import Callable
 from laureld import Document
 
 from twin.checks import Checks
-from twin.comparison import by_section
+from twin.comparison import by_player, by_section
 from twin.definitions import LEVELS
 from twin.entries import RefusedError, row_of
 from twin.reads import View
@@ -18,7 +18,23 @@ from twin.winners import Winners
 class WinnerSteps(Checks):
     def winner_weights(self) -> dict[Callable[[], None], float]:
         """How often each of these steps comes for 100 others."""
-        return {self.read_winners: 6, self.claim_all: 5, self.read_by_name: 6} if "winners" in self.features else {}
+        weights = {self.read_winners: 6, self.claim_all: 5, self.read_by_name: 6, self.switch_off: 2}
+        return dict(weights) if "winners" in self.features else {}
+
+    def switch_off(self) -> None:
+        """And on again, which must leave everything as it was, even for a season that waits."""
+        board, made = self.board, self.board.definition
+        if self.name in self.replays:
+            return
+        off: Document = {"rankings_off": ["all-time"]}
+        if board.snapshots.rules:
+            self.check("PATCH", lambda: {"code": "invalid_value"}, off)
+            return
+        verify = made.get("runs", {}).get("verify")
+        board.before_change(self.now)
+        self.check("PATCH", lambda: off, off | ({"runs": {"verify": None}} if verify else {}))
+        self.check(f"GET /rank/{self.user}", lambda: {"code": "ranking_off"})
+        self.check("PATCH", lambda: {"rankings_off": None}, {"rankings_off": None} | ({"runs": {"verify": verify}} if verify else {}))
 
     def recent_season(self) -> Season:
         """Mostly one with a result."""
@@ -37,7 +53,10 @@ class WinnerSteps(Checks):
         page = self.check("GET /winners", lambda: winners.frame() | {"next": None}, **query)
         if page["waiting_for"] not in waits:
             raise MismatchError(f"{request} waits for {page['waiting_for']}, expected {waits}")
-        self.compare(request, {"winners": by_section(page["winners"])}, {"winners": expected})
+        displaced = [] if user else winners.displaced()
+        first, last = page["winners"][:len(expected)], page["winners"][len(expected):]
+        self.compare(request, {"winners": by_section(first), "displaced": by_player(last)},
+                     {"winners": expected, "displaced": by_player(displaced)})
         limit = self.naming.randint(1, 3)
         self.compare(f"{request}&limit={limit}", {"winners": self.pages("GET /winners", "winners", limit, **query)},
                      {"winners": page["winners"]})

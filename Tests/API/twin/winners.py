@@ -40,6 +40,9 @@ class Winners:
     def rows(self, user: str | None) -> list[Document]:
         return [row for payout in listed_payouts(self.board, self.season, self.now) for row in payout.rows(user)]
 
+    def displaced(self) -> list[Document]:
+        return [row for payout in listed_payouts(self.board, self.season, self.now) for row in payout.displaced()]
+
     def claim(self, user: str, key: str | None) -> Document:
         if not key:
             raise RefusedError("missing_field")

@@ -4,21 +4,44 @@ package struct SubmissionTerms: Hashable, Sendable {
     package var build: String?
     package var override: Override?
     package var condition: Condition?
+    /// Lets a server enter a score that is dated before its level's last clear, as a corrected import does.
+    package var isDespiteClear = false
+    /// For `setOnLevel`, the player's new entries in the rankings that mix the levels. Only a shard sets them.
+    package var derived: [Derived] = []
 
     package init() {}
 
     /// How this one score is combined with the entry, whatever the columns say. Names are stored.
     package enum Override: String, CaseIterable, Sendable {
         case set, best, sum, min, max
+        /// What a shard makes of `set` with a level: only that level is set. Releases up to 0.3.0 set every ranking.
+        case setOnLevel = "set_on_level"
+
+        /// Those that a client can name.
+        package static let allCases: [Self] = [.set, .best, .sum, .min, .max]
+
+        /// As the client has named it.
+        package var name: String { (self == .setOnLevel ? .set : self).rawValue }
 
         fileprivate var `operator`: Column.Operator {
             switch self {
-            case .set: .latest
+            case .set, .setOnLevel: .latest
             case .best: .best
             case .sum: .sum
             case .min: .min
             case .max: .max
             }
+        }
+    }
+
+    package struct Derived: Hashable, Sendable {
+        /// Nil for all-time.
+        package let window: String?
+        package let score: Score
+        package let at: Timestamp
+
+        package init(window: String?, score: Score, at: Timestamp) {
+            (self.window, self.score, self.at) = (window, score, at)
         }
     }
 
@@ -61,6 +84,6 @@ extension LeaderboardDefinition {
         for index in columns.indices where columns[index].operator != .count {
             other.columns[index].operator = override.operator
         }
-        return try other.combine(submitted, at: override == .set ? max(at, current.at) : at, with: current)
+        return try other.combine(submitted, at: override.operator == .latest ? max(at, current.at) : at, with: current)
     }
 }

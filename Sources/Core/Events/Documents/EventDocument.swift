@@ -222,7 +222,8 @@ extension JSONWriter {
             object { $0.score(run.submitted) }
         }
         if let build = run.build { member("build", build) }
-        if let other = run.override { member("operator", other.rawValue) }
+        if let other = run.override { member("operator", other.name) }
+        if run.override == .setOnLevel { member("level_only", true) }
         if run.reachedAt != time { member("reached_at", run.reachedAt) }
         if let deviceAt = run.deviceAt { member("device_at", deviceAt) }
         if !outcome.windows.isEmpty {

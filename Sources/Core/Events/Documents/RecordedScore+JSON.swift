@@ -97,7 +97,7 @@ extension JSONWriter {
         member("reached_at", recorded.at)
         member("received_at", recorded.receivedAt)
         if let build = recorded.build { member("build", build) }
-        if let other = recorded.override { member("operator", other.rawValue) }
+        if let other = recorded.override { member("operator", other.name) }
         if let dimensions = recorded.runDimensions { member("run_dimensions", dimensions) }
         metadata(recorded.metadata)
         member("struck", subject.struckAt != nil)

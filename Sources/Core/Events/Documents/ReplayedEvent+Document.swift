@@ -42,6 +42,8 @@ extension ReplayedEvent {
                 build = try scanner.string().string
             } else if name.equals("operator") {
                 self.override = SubmissionTerms.Override(rawValue: try scanner.string().string)
+            } else if name.equals("level_only") {
+                if try scanner.boolean() { self.override = .setOnLevel }
             } else if name.equals("windows") {
                 var isFirst = true
                 try scanner.beginArray()

@@ -100,6 +100,13 @@ extension JSONScanner {
 
     package mutating func null() throws(JSONError) { try literal("null") }
 
+    package mutating func boolean() throws(JSONError) -> Bool {
+        guard try kind() == .boolean else { throw wrongKind("true or false") }
+        let value = bytes[offset] == UInt8(ascii: "t")
+        try skipValue()
+        return value
+    }
+
     /// `true`, `false` or `null`, whose first letter was seen.
     mutating func literal(_ text: StaticString) throws(JSONError) {
         let count = text.utf8CodeUnitCount

@@ -1,11 +1,15 @@
 package import Leaderboards
 
 // Terms of a submission: the build, the name of the operator and the condition, each after u8 1, or as u8 0.
+// From log revision 4, a flag for `isDespiteClear` and the derived entries may follow.
 extension SubmissionTerms: ByteCoded {
     package func write(to writer: inout ByteWriter) {
         writer.writeOptional(build)
         writer.writeOptional(self.override?.rawValue)
         writer.writeOptional(value: condition)
+        guard isDespiteClear || !derived.isEmpty else { return }
+        writer.write(UInt8(isDespiteClear ? 1 : 0))
+        derived.write(to: &writer)
     }
 
     package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
@@ -16,12 +20,19 @@ extension SubmissionTerms: ByteCoded {
             self.override = known
         }
         condition = try reader.readOptionalValue()
+        if reader.isAtEnd { return }
+        isDespiteClear = try reader.readFlag()
+        derived = try reader.readValue()
     }
 
     /// Precondition: the bytes are empty, or were checked when their batch or record was read.
     package init(checked bytes: some Collection<UInt8>) {
         self = bytes.isEmpty ? SubmissionTerms() : (try? Self.decode(Array(bytes))) ?? SubmissionTerms()
     }
+}
+
+extension SubmissionTerms.Derived: FieldCoded {
+    package static let layout = Layout(Self.init, .optionalText(\.window), .value(\.score), .time(\.at))
 }
 
 // A condition: the optional window, u8 0 for any entry, 1 for none or 2 for one that exists, and three scores.

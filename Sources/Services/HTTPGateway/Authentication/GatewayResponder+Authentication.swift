@@ -88,7 +88,9 @@ extension GatewayResponder {
 extension Caller {
     func denial(of submission: Submission, in batch: SubmissionBatch) -> Denial? {
         // Keys that can only write are built into games, and must not be able to lower a score.
-        if !submission.terms.isEmpty, !scopes.contains(.admin), batch.terms(of: submission).override != nil {
+        if !submission.terms.isEmpty, !scopes.contains(.admin), case let terms = batch.terms(of: submission),
+            terms.override != nil || terms.isDespiteClear
+        {
             return .missingScope(.admin)
         }
         return batch.bytes.withUnsafeBytes { denial(ofScoreOn: $0[submission.leaderboard], for: $0[submission.user]) }

@@ -13,7 +13,7 @@ extension SubmissionReader {
     }
 
     func otherOperator(_ text: JSONString) throws(JSONError) -> SubmissionTerms.Override {
-        if let known = SubmissionTerms.Override(rawValue: text.string) { return known }
+        if let known = SubmissionTerms.Override.allCases.first(where: { $0.name == text.string }) { return known }
         let names = SubmissionTerms.Override.allCases.map(\.rawValue).joined(separator: ", ")
         throw JSONError(.invalidValue, "It must be one of \(names).")
     }
@@ -47,10 +47,7 @@ extension SubmissionReader {
                 throw JSONError(.tooLong, "No window has such a long name.")
             }
             condition.window = window == WindowDefinition.allTimeName ? nil : window
-        case "exists":
-            guard try scanner.kind() == .boolean else { throw scanner.wrongKind("true or false") }
-            condition.exists = scanner.bytes[scanner.offset] == UInt8(ascii: "t")
-            try scanner.skipValue()
+        case "exists": condition.exists = try scanner.boolean()
         case "score", "scores":
             guard condition.equal.count == 0 else { throw JSONError(.invalidValue, "Give either score or scores.") }
             if name == "score" {

@@ -56,6 +56,7 @@ struct SubmissionReader {
 
     private enum Field: UInt8 {
         case leaderboard, user, score, scores, at, age, metadata, dimensions, attachment, build, `operator`, `if`, run
+        case despiteClear
 
         @inline(__always)
         init?(_ name: JSONString) {
@@ -73,6 +74,7 @@ struct SubmissionReader {
             case 3 where name.equals("run"): self = .run
             case 5 where name.equals("build"): self = .build
             case 8 where name.equals("operator"): self = .operator
+            case 13 where name.equals("despite_clear"): self = .despiteClear
             default:
                 guard name.hasEscapes else { return nil }
                 self.init(plain: name.decoded())
@@ -85,7 +87,7 @@ struct SubmissionReader {
             self = field
         }
 
-        var name: String { self == .age ? "age_ms" : "\(self)" }
+        var name: String { self == .age ? "age_ms" : self == .despiteClear ? "despite_clear" : "\(self)" }
         var bit: UInt16 { 1 << rawValue }
         var isRequired: Bool { self == .leaderboard || self == .user }
     }
@@ -163,11 +165,12 @@ struct SubmissionReader {
             submission.attachment = try AttachmentField.read(
                 scanner.string(), into: &batch, isAllowed: allowsAttachment)
         case .run: submission.ticket = try ticket(scanner.string(), &batch)
-        case .build, .operator, .if:
+        case .build, .operator, .if, .despiteClear:
             var terms = batch.terms(of: submission)
             switch field {
             case .build: terms.build = try build(scanner.string())
             case .operator: terms.override = try otherOperator(scanner.string())
+            case .despiteClear: terms.isDespiteClear = try scanner.boolean()
             default: terms.condition = try condition(&scanner)
             }
             submission.terms = batch.append(terms.encoded)

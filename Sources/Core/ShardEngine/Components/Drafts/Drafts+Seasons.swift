@@ -31,7 +31,8 @@ extension Drafts {
             if draft.state.hasUsers, leaderboard[Note.leftOut(score.user)] != nil { return }
             if draft.state.hasExclusion, draft.state.exclusions.last?.covers(score) == true { return }
         }
-        for (side, slots) in sides {
+        // A correction has the player counted again for the mix of levels.
+        for (side, slots) in sides.dropFirst(score.override == .setOnLevel ? 1 : 0) {
             enter(score, isLate: !operation.lateSeasons.isEmpty, into: slots, of: side, draft, &record)
         }
     }

@@ -7,6 +7,8 @@ struct PlayerTally {
         /// The real entry that the scores imply.
         var witness: EntryState?
         var entry: StoredEntry?
+        /// What the levels have given to both, if the ranking mixes them.
+        var shares = (witness: LevelEntries(), entry: LevelEntries())
         /// The arrival of the last score that changed `entry`.
         var order: UInt64 = 0
         /// The player had an entry before the first known score.
@@ -61,6 +63,7 @@ struct PlayerTally {
         }
         let clearedAt = recount.whole.clearTime(ofRunOn: levels, receivedAt: event.arrivedAt)
         counts.scores += 1
+        let mixed = recount.level == nil ? recount.whole.inOrder(levels) : []
         firstArrival = min(firstArrival, event.arrivedAt)
         let state = recount.draft.state
         var isRefused = state.hasExclusion && !state.isAdopted && state.exclusions.last?.refuses(event) == true
@@ -72,12 +75,13 @@ struct PlayerTally {
             if isStruck { continue }
             if let clearedAt, !recount.wasSealed(target, at: clearedAt) { continue }
             if let real = target.real, event.counts(after: realCutoff, by: real),
-                let change = real.combine(event.score, at: event.at, by: event.override, with: ranking.witness)
+                case let old = ranking.witness.map({ StoredEntry(score: $0.score, at: $0.at) }),
+ let change = try? real.combine(event, on: mixed, &ranking.shares.witness, with: old)
             {
                 ranking.witness = change.state
             }
             guard event.counts(after: cutoff, by: target.new), !ranking.hasImported(event, state) else { continue }
-            if !ranking.enter(event, by: target.new, recount) { isRefused = true }
+            if !ranking.enter(event, on: mixed, by: target.new, recount) { isRefused = true }
         }
         if isRefused { counts.refused += 1 }
     }
@@ -110,20 +114,20 @@ struct PlayerTally {
 
 extension PlayerTally.Ranking {
     /// False if the rules refuse the score.
-    fileprivate mutating func enter(_ event: ReplayedEvent, by scoring: Scoring, _ recount: Recount) -> Bool {
-        let old = entry.map { EntryState(score: $0.score, at: $0.at) }
-        guard let change = scoring.combine(event.score, at: event.at, by: event.override, with: old) else {
-            return false
-        }
-        guard change.isAccepted else { return true }
+    fileprivate mutating func enter(
+        _ event: ReplayedEvent, on levels: [FeedEvent.Dimension], by scoring: Scoring, _ recount: Recount
+    ) -> Bool {
+        let new: StoredEntry?
+        do { new = try scoring.combine(event, on: levels, &shares.entry, with: entry) } catch { return false }
+        guard let change = new else { return true }
         let values = recount.leaderboard.form.definition.dimensions.map { name -> [UInt8] in
             if recount.leaderboard.form.definition.runDimensions.contains(name) { return [] }
             let index = stride(from: 1, to: event.dimensions.count, by: 2).first { event.dimensions[$0 - 1] == name }
             return index.map { Array(event.dimensions[$0].utf8) } ?? []
         }
         entry = StoredEntry(
-            score: change.state.score, at: change.state.at,
-            metadata: change.takesMetadata ? event.metadata : entry?.metadata ?? [],
+            score: change.score, at: change.at,
+            metadata: change.metadata,
             values: event.id.isEmpty ? [] : values)
         order = event.order
         return true
@@ -134,6 +138,21 @@ extension PlayerTally.Ranking {
         guard isImported else { return false }
         if event.order <= state.importedOrder { return true }
         return order == 0 && event.at == event.arrivedAt && entry.map { event.at <= $0.at } == true
+    }
+}
+
+extension Scoring {
+    /// The entry after a score. Nil if it stays as it is. Throws if the score doesn't count.
+    ///
+    /// - Parameter levels: those of the score, if the ranking mixes them
+    fileprivate func combine(
+        _ event: ReplayedEvent, on levels: [FeedEvent.Dimension], _ shares: inout LevelEntries, with entry: StoredEntry?
+    ) throws(ScoreError) -> StoredEntry? {
+        let score = StoredEntry(score: try definition.score(of: event.score), at: event.at, metadata: event.metadata)
+        if let derived = try shares.enter(score, by: event.override, on: levels, mix: entry, under: definition) {
+            return derived
+        }
+        return try definition.entry(entry, after: score, by: event.override)
     }
 }
 

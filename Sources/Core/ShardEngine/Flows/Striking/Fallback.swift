@@ -11,6 +11,8 @@ struct Fallback {
     let target: RecordedScore
     /// The ids of the player's struck scores before this change.
     let struck: Set<String>
+    /// Set if the ranking mixes its levels.
+    var mixOf: Leaderboard?
 
     struct Outcome {
         var entry: StoredEntry?
@@ -95,11 +97,21 @@ struct Fallback {
         return try adding.combine(Score([negated]), with: Score([total.value(index)]))[0]
     }
 
-    private func fold(_ scores: some Sequence<RecordedScore>, from base: StoredEntry?, without struck: Set<String>)
+    private func fold(_ scores: some Collection<RecordedScore>, from base: StoredEntry?, without struck: Set<String>)
         throws(ScoreError) -> Outcome
     {
         var outcome = Outcome(entry: base, warning: base == nil ? nil : .estimatedTime)
+        var levels = LevelEntries()
+        let hasCorrection = scores.contains { $0.override == .setOnLevel }
         for score in scores where !struck.contains(score.id) {
+            if hasCorrection, let mixOf,
+                let derived = try levels.enter(
+                    StoredEntry(score: score.score, at: score.at, metadata: score.metadata), by: score.override,
+                    on: mixOf.inOrder(score.runDimensions ?? []), mix: outcome.entry, under: definition)
+            {
+                outcome.entry = derived
+                continue
+            }
             let state = outcome.entry.map { EntryState(score: $0.score, at: $0.at) }
             let change = try definition.combine(score, with: state)
             guard change.isAccepted else { continue }

@@ -89,7 +89,8 @@ struct StrikeEvidence {
             return current
         }
         let definition = scoring.definition
-        let fallback = Fallback(definition: definition, current: current, target: target, struck: struck.union(voided))
+        let fallback = Fallback(definition: definition, current: current, target: target, struck: struck.union(voided),
+            mixOf: ranking.level == nil ? ranking.whole : nil)
         if ranking.isPresumed, try !isCopyOfAllTime(in: ranking, fallback) { return current }
         let outcome = try outcome(in: ranking, fallback)
         if let warning = outcome.warning { warnings.insert(warning) }

@@ -21,6 +21,33 @@ extension Shard {
         if hasLevels, leaderboard.draft != nil { drafts.settleLevels(of: operation, in: leaderboard, into: &record) }
         if hasLevels { try closeDueSeasons(of: leaderboard, at: operation.at, into: &record) }
         if leaderboard.form.hasSnapshots { try takeDueSnapshots(of: leaderboard, into: &record) }
+        if hasLevels, !operation.terms.isEmpty,
+            let correction = try LevelCorrection(operation, to: leaderboard, in: self)
+        {
+            return try admit(operation, as: correction, to: leaderboard, outcome: &outcome, into: &record)
+        }
+        try enterEverywhere(&operation, leaderboard, known: known, outcome: &outcome, into: &record)
+    }
+
+    @inline(never)
+    private func admit(
+        _ operation: SubmissionOperation, as correction: LevelCorrection, to whole: Leaderboard,
+        outcome: inout SubmissionOutcome, into record: inout RecordBuilder
+    ) throws(Refusal) {
+        try correction.terms.withBytes { terms throws(Refusal) in
+            var corrected = operation
+            corrected.terms = terms
+            try enterEverywhere(&corrected, whole, known: nil, outcome: &outcome, into: &record)
+        }
+        correction.finish(for: Array(operation.user), in: whole, of: self, into: &record)
+    }
+
+    @inline(__always)
+    private func enterEverywhere(
+        _ operation: inout SubmissionOperation, _ leaderboard: Leaderboard, known: UInt32?,
+        outcome: inout SubmissionOutcome, into record: inout RecordBuilder
+    ) throws(Refusal) {
+        let hasLevels = leaderboard.form.hasLevels
         operation.goesByTime = leaderboard.isOrderedByTime
         if !leaderboard.form.definition.windows.isEmpty, leaderboard.openSeasons(at: operation.at) == nil {
             try openSeasons(for: operation, leaderboard, into: &record)

@@ -55,7 +55,8 @@ extension Shard {
             if let known, !known.form.hasLevels { continue }
             if !attributes.isEmpty {
                 let key = LeaderboardKey(project: project, id: batch.string(slice))
-                let levels = missingLevels(of: key, for: Array(batch.text(attributes)), &crowded)
+                let isSet = batch.terms(of: batch.submissions[index]).override == .set
+                let levels = missingLevels(of: key, for: Array(batch.text(attributes)), isSet: isSet, &crowded)
                 for piece in levels where seen.insert(piece).inserted { missing.append(piece) }
             }
             if slice == last { continue }
@@ -67,11 +68,13 @@ extension Shard {
     }
 
     /// - Parameter crowded: the leaderboards whose levels have all been listed
-    private func missingLevels(of key: LeaderboardKey, for attributes: [UInt8], _ crowded: inout Set<UInt32>)
+    private func missingLevels(
+        of key: LeaderboardKey, for attributes: [UInt8], isSet: Bool, _ crowded: inout Set<UInt32>
+    )
         -> [MissingPiece]
     {
         guard let leaderboard = inMemory(key), !leaderboard.definition.runDimensions.isEmpty else { return [] }
-        if attributes.withUnsafeBytes({ dimensionValues.isCrowded(leaderboard, for: $0) }) {
+        if isSet || attributes.withUnsafeBytes({ dimensionValues.isCrowded(leaderboard, for: $0) }) {
             return crowded.insert(leaderboard.number).inserted ? missingLevels(of: leaderboard) : []
         }
         return attributes.withUnsafeBytes { missingLevels(of: leaderboard, for: $0) }

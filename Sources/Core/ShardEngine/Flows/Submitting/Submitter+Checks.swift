@@ -107,7 +107,10 @@ extension Submitter {
             try shard.defined(leaderboard.key, at: now).checkTerms(of: operation)
         }
         if !leaderboard.kind.isLevel { try shard.quotas.requireBudget(for: operation, in: leaderboard) }
-        if leaderboard.form.hasLevels { try shard.requireLevels(for: operation, of: leaderboard) }
+        if leaderboard.form.hasLevels {
+            try shard.requireLevels(for: operation, of: leaderboard)
+            if !operation.terms.isEmpty { _ = try LevelCorrection(operation, to: leaderboard, in: shard) }
+        }
         if operation.at != now { try requireBudget(forSeasonsOf: operation, in: leaderboard, at: now) }
     }
 

@@ -217,6 +217,20 @@ private struct Plan {
 }
 
 extension LeaderboardForm {
+    /// Nil unless the score has an operator of its own.
+    @inline(never)
+    private func overridden(_ current: EntryState, by operation: SubmissionOperation, in board: Board)
+        throws(ScoreError) -> EntryChange?
+    {
+        let terms = SubmissionTerms(checked: operation.terms)
+        if hasLevels, let derived = terms.derived.first(where: { $0.window == board.window }) {
+            let state = EntryState(score: derived.score, at: derived.at)
+            return EntryChange(state, isAccepted: state != current, takesMetadata: true)
+        }
+        guard let other = terms.override else { return nil }
+        return try definition.combine(operation.score, at: operation.at, with: current, by: other)
+    }
+
     fileprivate func plan(
         _ operation: SubmissionOperation, for member: UInt32?, in board: Board
     ) throws(ScoreError) -> Plan {
@@ -227,8 +241,8 @@ extension LeaderboardForm {
         let time = board.updateTime(of: slot)
         let current = EntryState(score: board.score(of: slot), at: time ?? at)
         let change: EntryChange
-        if !operation.terms.isEmpty, let other = SubmissionTerms(checked: operation.terms).override {
-            change = try definition.combine(score, at: at, with: current, by: other)
+        if !operation.terms.isEmpty, let other = try overridden(current, by: operation, in: board) {
+            change = other
         } else if operation.goesByTime, time != nil {
             change = try definition.combine(score, at: at, with: current)
         } else {

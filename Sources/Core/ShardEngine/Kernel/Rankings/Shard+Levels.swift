@@ -45,6 +45,16 @@ extension Shard {
         return known.numbers
     }
 
+    /// The levels in memory that know a player. It unfolds no others.
+    func levels(of whole: Leaderboard, having user: [UInt8]) -> [Leaderboard] {
+        levelNumbers(of: whole).compactMap { number in
+            guard case .resident(let level)? = leaderboards[number], level.kind == .level,
+                user.withUnsafeBytes({ level.hasMember($0) })
+            else { return nil }
+            return level
+        }
+    }
+
     /// The levels of a leaderboard that are only on disk.
     func missingLevels(of whole: Leaderboard) -> [MissingPiece] {
         guard hasStored else { return [] }

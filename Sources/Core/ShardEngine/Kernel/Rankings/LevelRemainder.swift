@@ -14,9 +14,10 @@ struct LevelRemainder {
     private let hasSums: Bool
 
     init(_ definition: LeaderboardDefinition) {
-        merging = Scoring(definition, excluding: []).definition
-        for index in merging.columns.indices where merging.columns[index].operator == .count {
-            merging.columns[index].operator = .sum
+        merging = LeaderboardDefinition(columns: definition.columns, tie: definition.tie)
+        for index in merging.columns.indices {
+            (merging.columns[index].minimum, merging.columns[index].maximum) = (nil, nil)
+            if merging.columns[index].operator == .count { merging.columns[index].operator = .sum }
         }
         hasSums = merging.columns.contains { $0.operator == .sum }
     }
@@ -40,6 +41,29 @@ struct LevelRemainder {
             if let left { kept.append(left) }
         }
         return changes
+    }
+
+    /// One entry after the player's entry on a level was replaced, or added if there was none.
+    ///
+    /// - Parameter others: as for `changes`, in this ranking
+    func entry(_ current: StoredEntry?, replacing old: StoredEntry?, with new: StoredEntry, others: () -> [StoredEntry])
+        throws(ScoreError) -> StoredEntry
+    {
+        var left = current
+        if let current, let old, case let columns = columns(of: current, from: old), !columns.isEmpty {
+            let isOfSums = merging.columns.allSatisfy { $0.operator == .sum }
+            left = remove(old, in: columns, from: current, leaving: isOfSums ? nil : merged(others()))
+        }
+        return try adding(new, to: left)
+    }
+
+    private func adding(_ entry: StoredEntry, to other: StoredEntry?) throws(ScoreError) -> StoredEntry {
+        let change = try merging.combine(entry.score, at: entry.at, with: other?.state)
+        if let other, !change.isAccepted {
+            return StoredEntry(score: other.score, at: other.at, metadata: other.metadata)
+        }
+        let metadata = change.takesMetadata ? entry.metadata : other?.metadata ?? []
+        return StoredEntry(score: change.state.score, at: change.state.at, metadata: metadata)
     }
 
     /// For a level of another dimension, where only an equal score and time show that an entry came from the level.
@@ -98,15 +122,10 @@ struct LevelRemainder {
     }
 
     private func merged(_ entries: [StoredEntry]) -> StoredEntry? {
-        var result: StoredEntry?
-        for entry in entries.sorted(by: { $0.at < $1.at }) {
-            let state = result.map { EntryState(score: $0.score, at: $0.at) }
-            guard let change = try? merging.combine(entry.score, at: entry.at, with: state), change.isAccepted else {
-                continue
-            }
-            let metadata = change.takesMetadata ? entry.metadata : result?.metadata ?? []
-            result = StoredEntry(score: change.state.score, at: change.state.at, metadata: metadata)
-        }
-        return result
+        entries.sorted { $0.at < $1.at }.reduce(nil) { result, entry in (try? adding(entry, to: result)) ?? result }
     }
+}
+
+extension StoredEntry {
+    var state: EntryState { EntryState(score: score, at: at) }
 }

@@ -147,7 +147,8 @@ extension FakeService {
             let answers = try await submit(change.batch, project: change.key.project, upload: nil)
             answer = Positioned(answers.compactMap { try? $0.outcome.get() }, at: answers[0].position)
         case is TournamentRequest, is ClaimRequest, is ClaimUpgradeRequest, is ConfirmationRequest,
-            is MembershipRequest, is LevelSettingsRequest, is LevelClearRequest, is StartRunRequest:
+            is MembershipRequest, is LevelSettingsRequest, is LevelClearRequest, is LevelEntriesRequest,
+            is StartRunRequest:
             throw await noContest(in: change.key)
         default: preconditionFailure("the stand-in does not know \(Change.self)")
         }

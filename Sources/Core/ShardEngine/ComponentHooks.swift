@@ -113,7 +113,9 @@ extension Components: LeaderboardHooks {
         leaderboard.members.removeAttachments(in: slot.name, isDeferred: isDeferred)
     }
 
-    static func lastReranking(of leaderboard: Leaderboard) -> Timestamp? { leaderboard.lastExchange?.at }
+    static func lastReranking(of leaderboard: Leaderboard) -> Timestamp? {
+        [leaderboard.lastExchange?.at, leaderboard.clearedEntries.map { leaderboard.time(at: $0.until) }].compactMap(\.self).max()
+    }
 
     static func didLoadNotes(of leaderboard: Leaderboard) { leaderboard.restoreDraft() }
 
@@ -177,6 +179,7 @@ extension Components: ShardHooks {
     ) {
         shard.strikes.noteRemovalInStrikes(of: user, from: leaderboard, includingSealed: includingSealed)
         shard.inboxes.dropNotes(of: user, from: leaderboard)
+        leaderboard.dropClearedEntries(of: user)
         if includingSealed { leaderboard.members.removeAttachments(of: user) }
     }
 

@@ -12,7 +12,7 @@ enum Components: ComponentList {
         Attachments.self, AtomicSubmissions.self, Drafts.self, Exports.self, Profiles.self, PlayerAccounts.self,
         Tombstones.self, ErasureLog.self, Trash.self, DimensionValues.self, ErasureFences.self, LargeSnapshots.self,
         Follows.self, Circles.self, Inboxes.self, VerifiedRuns.self, RunTickets.self,
-        Terms.self,
+        ClearedEntries.self, Terms.self,
     ]
 
     static func timedWork(of kind: KeyKind) -> [any TimedWork.Type] {
@@ -25,6 +25,6 @@ enum Components: ComponentList {
     private static let workOfRankings: [any TimedWork.Type] = [
         DraftExpiry.self, OverdueSearch.self, ReviewedResults.self, RunExpiry.self, ResultRelease.self, RunChecks.self,
         SeasonClosing.self, LevelPasses.self, ResultConclusion.self, TicketExpiry.self, LevelClearing.self,
-        LevelUpdates.self, EntryExpiry.self, SeasonCleanup.self,
+        LevelUpdates.self, ClearedEntries.self, EntryExpiry.self, SeasonCleanup.self,
     ]
 }

@@ -12,7 +12,7 @@ package enum LeaderboardCalls {
         NamesQuestion.self, ExportQuestion.self,
         CreationRequest.self, UpdateRequest.self, DeletionRequest.self, VersionDeletionRequest.self,
         TrashQuestion.self, UndeletionRequest.self, TrashPurgeRequest.self, TrashErasureRequest.self,
-        LevelsQuestion.self, LevelSettingsRequest.self, LevelClearRequest.self,
+        LevelsQuestion.self, LevelSettingsRequest.self, LevelClearRequest.self, LevelEntriesRequest.self,
         ClearRequest.self, ClearedCopiesQuestion.self,
         RunsQuestion.self, RunQuestion.self, RunAttachmentQuestion.self, RunExportRequest.self, VerdictRequest.self,
         RunBacklogsQuestion.self, StartRunRequest.self,

@@ -71,3 +71,30 @@ package struct LevelClearRequest: LeaderboardChange, Hashable, FieldCoded {
     package static let layout = Layout(Self.init, .value(\.key), .value(\.level), .optionalText(\.requestKey))
         .then(.flag(\.isFirstStep))
 }
+
+/// The changes of a level's entries besides a clear.
+package struct LevelEntriesRequest: LeaderboardChange, Hashable, FieldCoded {
+    package enum Change: UInt8, Sendable, ByteCodedCase { case removePlayer, undoClear, purge }
+
+    package static let operation: PeerOperation = "level-entries"
+
+    package let key: LeaderboardKey
+    package let level: LevelName
+    package let change: Change
+    /// Set for `removePlayer`.
+    package let user: [UInt8]
+
+    package init(_ key: LeaderboardKey, _ level: LevelName, _ change: Change, user: [UInt8] = []) {
+        (self.key, self.level, self.change, self.user) = (key, level, change, user)
+    }
+
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> LevelChange {
+        switch change {
+        case .removePlayer: try shard.levelClearing.remove(user, from: level, in: key, into: &record)
+        case .undoClear: try shard.levelClearing.undo(level, in: key, into: &record)
+        case .purge: try shard.levelClearing.purge(level, in: key, into: &record)
+        }
+    }
+
+    package static let layout = Layout(Self.init, .value(\.key), .value(\.level), .value(\.change), .bytes(\.user))
+}

@@ -27,11 +27,45 @@ extension LeaderboardActions {
     package func clearLevel(_ level: LevelName, in id: String, requestKey: String? = nil, by principal: Principal)
         async throws -> Positioned<LevelChange>
     {
-        var request = LevelClearRequest(try principal.authorize(id), level, requestKey: requestKey)
+        let request = LevelClearRequest(try principal.authorize(id), level, requestKey: requestKey)
+        return try await finish("level.clear", level, in: request.key, by: principal) { try await service.apply(request) }
+    }
+
+    /// Brings back what the last clear has removed, within seven days.
+    @discardableResult
+    package func undoClear(of level: LevelName, in id: String, by principal: Principal) async throws -> Positioned<LevelChange> {
+        let request = LevelEntriesRequest(try principal.authorize(id), level, .undoClear)
+        return try await finish("level.undo-clear", level, in: request.key, by: principal) { try await apply(request) }
+    }
+
+    /// Deletes a level with its settings and all its scores, even those of closed seasons.
+    @discardableResult
+    package func purgeLevel(_ level: LevelName, in id: String, by principal: Principal) async throws -> Positioned<LevelChange> {
+        let request = LevelEntriesRequest(try principal.authorize(id), level, .purge)
+        return try await finish("level.purge", level, in: request.key, by: principal) { try await apply(request) }
+    }
+
+    /// Removes one player's entries from the open rankings of a level.
+    package func removeEntry(of user: [UInt8], from level: LevelName, in id: String, by principal: Principal) async throws {
+        let request = LevelEntriesRequest(try principal.authorize(id), level, .removePlayer, user: user)
+        _ = try await audited("player.remove", id, player: user, by: principal, detail: level.auditText) { try await apply(request) }
+        // A score in the same millisecond would count as removed.
+        try await clock.sleep(for: .milliseconds(2))
+    }
+
+    private func apply(_ request: LevelEntriesRequest) async throws -> Positioned<LevelChange> {
+        guard service.clusterSupports(revision: 4) else { throw ServiceError.refused(.objection(.olderNodes)) }
+        return try await service.apply(request)
+    }
+
+    /// Begins work on all of a level's entries, and takes its steps for a while.
+    private func finish(
+        _ action: String, _ level: LevelName, in key: LeaderboardKey, by principal: Principal,
+        beginning begin: () async throws -> Positioned<LevelChange>
+    ) async throws -> Positioned<LevelChange> {
         let deadline = clock.uptime() + Self.levelClearPatience
-        var answer = try await audited(
-            "level.clear", id, by: principal, detail: level.auditText, if: { $0.value.isChange },
-            change: { try await service.apply(request) })
+        var answer = try await audited(action, key.id, by: principal, detail: level.auditText, if: { $0.value.isChange }, change: begin)
+        var request = LevelClearRequest(key, level, requestKey: nil)
         request.isFirstStep = false
         // An error must not say that nothing was changed.
         while answer.value.level.isClearing, clock.uptime() < deadline, let next = try? await service.apply(request) {

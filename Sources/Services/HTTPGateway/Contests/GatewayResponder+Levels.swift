@@ -21,12 +21,14 @@ extension GatewayResponder {
         Route(.put, "/v1/leaderboards/{id}/levels/{level}", scope: .admin, query: [.by]) {
             try await $0.setLevel($1, $2, $3)
         },
-        Route(.delete, "/v1/leaderboards/{id}/levels/{level}", scope: .admin, query: [.by]) {
-            try await $0.actions.setLevel($2.level($3), to: nil, in: $2.leaderboardID(), by: $1.principal)
-            return Response(status: .noContent)
+        Route(.delete, "/v1/leaderboards/{id}/levels/{level}", scope: .admin, query: [.by, .purge]) {
+            try await $0.deleteLevel($1, $2, $3)
         },
         Route(.post, "/v1/leaderboards/{id}/levels/{level}/clear", scope: .admin, query: [.by]) {
             try await $0.clearLevel($1, $2, $3)
+        },
+        Route(.post, "/v1/leaderboards/{id}/levels/{level}/undo-clear", scope: .admin, query: [.by]) {
+            $0.answer(stepsOf: try await $0.actions.undoClear(of: $2.level($3), in: $2.leaderboardID(), by: $1.principal))
         },
     ]
 
@@ -73,7 +75,22 @@ extension GatewayResponder {
         let change = try await actions.clearLevel(
             match.level(query), in: match.leaderboardID(), requestKey: idempotencyKey(inquiry.request.headers),
             by: inquiry.principal)
-        return answer(level: change, change.value.level.isClearing ? .accepted : .ok)
+        return answer(stepsOf: change)
+    }
+
+    private func deleteLevel(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
+        let (id, level) = try (match.leaderboardID(), match.level(query))
+        if try query.flag(.purge) {
+            let change = try await actions.purgeLevel(level, in: id, by: inquiry.principal)
+            if change.value.level.isClearing { return answer(stepsOf: change) }
+        } else {
+            try await actions.setLevel(level, to: nil, in: id, by: inquiry.principal)
+        }
+        return Response(status: .noContent)
+    }
+
+    private func answer(stepsOf change: Positioned<LevelChange>) -> Response {
+        answer(level: change, change.value.level.isClearing ? .accepted : .ok)
     }
 
     private func answer(level change: Positioned<LevelChange>, _ status: HTTPResponse.Status) -> Response {

@@ -29,7 +29,9 @@ extension GatewayResponder {
         Route(.post, "/v1/leaderboards/{id}/ranks", scope: .read, query: Parameter.board + [.at, .atLeast, .sorted]) {
             try await $0.ranks($1, $2, $3)
         },
-        Route(.delete, "/v1/leaderboards/{id}/entries/{user}", scope: .admin) { try await $0.removeEntry($1, $2, $3) },
+        Route(.delete, "/v1/leaderboards/{id}/entries/{user}", scope: .admin, query: [.ranking, .dimension]) {
+            try await $0.removeEntry($1, $2, $3)
+        },
     ]
 
     static let limitMax = 1000
@@ -241,9 +243,16 @@ extension GatewayResponder {
         return users
     }
 
-    func removeEntry(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
-        let key = try inquiry.key(match)
-        try await actions.removeEntry(of: match.userName(), from: key.id, by: inquiry.principal)
+    func removeEntry(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
+        let (key, board) = try (inquiry.key(match), query.board())
+        if let value = board.value, board.clanDimension == nil {
+            let level = LevelName(dimension: board.dimension, value: value)
+            try await actions.removeEntry(of: match.userName(), from: level, in: key.id, by: inquiry.principal)
+        } else if query[.ranking] == nil {
+            try await actions.removeEntry(of: match.userName(), from: key.id, by: inquiry.principal)
+        } else {
+            throw Problem(invalid: .ranking, "Name a level, or leave it out to remove the player from all rankings.")
+        }
         return Response(status: .noContent)
     }
 }

@@ -81,6 +81,8 @@ extension Members {
         changeNotes { $0[AttachmentNote.tag(of: ranking)] = value }
     }
 
+    /// In no order.
+    var rankingsWithAttachments: [SeasonName] { states.attachments.map { Array($0.tags.keys) } ?? [] }
     var attachmentMemoryBytes: Int { states.attachments?.memoryBytes ?? 0 }
     var attachedPieces: (any AttachedPieces)? { states.attachments }
 }

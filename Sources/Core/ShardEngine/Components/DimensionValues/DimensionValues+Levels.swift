@@ -49,16 +49,24 @@ extension DimensionValues {
     }
 
     func freeIfUnused(_ level: Leaderboard, into record: inout RecordBuilder) {
+        guard let whole = shard.inMemory(shard.whole(of: level.key)), whole.kind == .leaderboard,
+            isUnused(level, of: whole)
+        else { return }
+        free(level, of: whole, into: &record)
+    }
+
+    /// Deletes a level with all its seasons.
+    func free(_ level: Leaderboard, of whole: Leaderboard, into record: inout RecordBuilder) {
         let path = Array(level.key.id.utf8).split(separator: 1, maxSplits: 2)
-        guard path.count == 3, let whole = shard.inMemory(shard.whole(of: level.key)), whole.kind == .leaderboard,
-            let dimension = whole.form.dimension(named: path[1]),
-            let value = whole.members.number(of: Array(path[2]), dimension: dimension), isUnused(level, of: whole)
+        guard path.count == 3, let dimension = whole.form.dimension(named: path[1]),
+            let value = whole.members.number(of: Array(path[2]), dimension: dimension)
         else { return }
         shard.discard(level.number, into: &record)
         free([value], dimension: dimension, of: whole, &record)
     }
 
     private func isUnused(_ level: Leaderboard, of whole: Leaderboard) -> Bool {
+        if level.clearedEntries != nil { return false }
         guard level.hasPlayers else { return true }
         guard level.allTime.count == 0, level.seasonsOnDisk.isEmpty,
             level.seasons.allSatisfy({ $0.board?.count ?? 0 == 0 })

@@ -61,7 +61,7 @@ struct PlayerTally {
             // A level that was freed may have had the same name.
             guard levels.contains(level), event.arrivedAt >= recount.leaderboard.createdAt else { return }
         }
-        let clearedAt = recount.whole.clearTime(ofRunOn: levels, receivedAt: event.arrivedAt)
+        let clearedAt = recount.whole.clearTime(ofRunOn: levels, by: event.user, receivedAt: event.arrivedAt)
         counts.scores += 1
         let mixed = recount.level == nil ? recount.whole.inOrder(levels) : []
         firstArrival = min(firstArrival, event.arrivedAt)
@@ -76,7 +76,7 @@ struct PlayerTally {
             if let clearedAt, !recount.wasSealed(target, at: clearedAt) { continue }
             if let real = target.real, event.counts(after: realCutoff, by: real),
                 case let old = ranking.witness.map({ StoredEntry(score: $0.score, at: $0.at) }),
- let change = try? real.combine(event, on: mixed, &ranking.shares.witness, with: old)
+                let change = try? real.combine(event, on: mixed, &ranking.shares.witness, with: old)
             {
                 ranking.witness = change.state
             }

@@ -32,8 +32,11 @@ struct LevelID {
     let value: [UInt8]
 
     var note: [UInt8] { key(Note.levels) }
-    /// An empty note that exists until a clear has removed all entries.
+    /// Exists until a clear or its undo is complete, and says which it is (`LevelClearing.Work`).
     var clearingNote: [UInt8] { key(Note.clearingLevels) }
+
+    /// The `Clear`s that have removed only one player's entries.
+    func removalNote(of user: [UInt8]) -> [UInt8] { Note.levelRemovals(of: user) + note.dropFirst() }
 
     private func key(_ letter: [UInt8]) -> [UInt8] {
         var key: [UInt8] = []
@@ -57,6 +60,13 @@ extension LevelID {
 extension Note {
     static let levels: [UInt8] = [0xBF]
     static let clearingLevels: [UInt8] = [0xC0]
+    fileprivate static let levelRemovals: [UInt8] = [0xF0]
+
+    static func levelRemovals(of user: [UInt8]) -> [UInt8] {
+        var writer = ByteWriter(capacity: user.count + 16)
+        writer.writeRun(user)
+        return levelRemovals + writer.bytes
+    }
 }
 
 extension Leaderboard {
@@ -88,16 +98,27 @@ extension Leaderboard {
         storedLevel(LevelID(dimension: dimension, value: Array(value)))?.settings != nil
     }
 
-    var clearsOfAllLevels: [StoredLevel.Clear] {
+    var hasLevelRemovals: Bool { form.hasLevels && hasNotes && members.notes.contains(prefix: Note.levelRemovals) }
+
+    /// The clears of all levels, and the removals of one player from them.
+    func clears(affecting user: [UInt8]) -> [StoredLevel.Clear] {
         members.notes.values(withPrefix: Note.levels).flatMap { (Note.value(validated: $0) as StoredLevel).clears }
+            + members.notes.values(withPrefix: Note.levelRemovals(of: user)).flatMap { Note.value(validated: $0) as [StoredLevel.Clear] }
     }
 
-    /// When a clear took a score out of the open rankings, by the leaderboard's clock. Nil if none did.
-    func clearTime(ofRunOn levels: [FeedEvent.Dimension], receivedAt: Timestamp) -> Timestamp? {
+    /// The same for one level, the latest last.
+    func clears(of level: FeedEvent.Dimension, affecting user: [UInt8]) -> [StoredLevel.Clear] {
+        guard hasNotes, let index = form.dimension(named: level.name.utf8) else { return [] }
+        let id = LevelID(dimension: index, value: Array(level.value.utf8))
+        let all = storedLevel(id)?.clears ?? []
+        guard hasLevelRemovals, let own: [StoredLevel.Clear] = members.notes.decoded(id.removalNote(of: user)) else { return all }
+        return (all + own).sorted { $0.arrivedBy < $1.arrivedBy }
+    }
+
+    /// When a clear or a removal took a score out of the open rankings, by the leaderboard's clock. Nil if none did.
+    func clearTime(ofRunOn levels: [FeedEvent.Dimension], by user: [UInt8], receivedAt: Timestamp) -> Timestamp? {
         guard hasNotes else { return nil }
-        return levels.compactMap { level in
-            storedLevel(level.value, of: level.name)?.clears.first { receivedAt <= $0.arrivedBy }?.at
-        }.min()
+        return levels.compactMap { clears(of: $0, affecting: user).first { receivedAt <= $0.arrivedBy }?.at }.min()
     }
 
     func describeLevel(_ id: LevelID) -> Level {

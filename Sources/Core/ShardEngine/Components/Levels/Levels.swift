@@ -33,6 +33,8 @@ package struct Levels {
     /// Throws unless the levels of a run take it. Precondition: its time is still the one that the sender gave.
     @inline(never)
     func admit(_ operation: SubmissionOperation, to whole: Leaderboard, at time: Timestamp) throws(Refusal) {
+        let isDespiteClear = !operation.terms.isEmpty && SubmissionTerms(checked: operation.terms).isDespiteClear
+        if isDespiteClear, !shard.mayWrite(revision: 4) { throw .objection(.olderNodes) }
         guard whole.hasManagedLevels else { return }
         var ids: [LevelID] = []
         _ = forEachAttribute(in: operation.attributes) { name, value in
@@ -50,7 +52,7 @@ package struct Levels {
                 }
             }
             guard let clear = level.clears.last else { continue }
-            if operation.at < clear.time(in: whole) { throw .objection(.levelCleared) }
+            if operation.at < clear.time(in: whole), !isDespiteClear { throw .objection(.levelCleared) }
             if time <= clear.arrivedBy || whole.members.notes[id.clearingNote] != nil { throw .objection(.busy) }
         }
     }
@@ -132,17 +134,20 @@ extension LevelSettings {
 }
 
 extension Levels: ShardComponent {
-    static var storage: [ComponentStorage] { [.notes(["\u{BF}": StoredLevel.self, "\u{C0}": nil, "\u{EE}": nil])] }
+    static var storage: [ComponentStorage] {
+        [.notes(["\u{BF}": StoredLevel.self, "\u{C0}": nil, "\u{EE}": nil, "\u{F0}": [StoredLevel.Clear].self])]
+    }
     static let payer = Payer.project
 
     func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) {
         switch event {
         // The index remembers record holders.
         case .erasure(let erasure), .selfErasure(let erasure):
+            erasure.removeNotes(Note.levelRemovals(of: erasure.user))
             for index in erasure.leaderboard.members.states.levelIndexes {
                 for row in index.rows { row.holder = [] }
             }
-        // Levels return as the backup has them, which is how a mistaken clear is undone.
+        // Levels return as the backup has them.
         case .partialRestore: break
         case .creation, .redefinition, .reranking, .deletion, .undeletion, .projectErasure, .purge, .closing, .rewrite,
             .retirement,
@@ -154,7 +159,7 @@ extension Levels: ShardComponent {
     func mayClose(_: Leaderboard.SeasonSlot, of _: Leaderboard, into _: inout RecordBuilder) -> Bool { true }
     func holds(on _: Prize) -> PrizeHolds { [] }
 
-    /// Levels hold nothing about players.
+    /// A removal is only a time, which the audit log has too.
     func export(_ user: [UInt8], from leaderboard: Leaderboard, to data: inout PlayerData) {}
 }
 

@@ -209,7 +209,7 @@ extension Results: ShardComponent {
     }
     static let payer = Payer.player
 
-    func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) throws(Refusal) {
+    func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) {
         switch event {
         case .closing(let leaderboard, let slot, let wasBackfill):
             guard !wasBackfill, let index = leaderboard.index(ofSeason: slot.season.id, window: slot.window) else {
@@ -228,7 +228,8 @@ extension Results: ShardComponent {
                 mayPay: { !whole.contest(of: $0).rewards(of: $0.window).isEmpty })
         // The trash reserves room for `seasonMarks`, and logs them.
         case .deletion: break
-        case .levelClear(let whole, let level): try checkClear(of: level, in: whole, at: record.time)
+        // `LevelClearing` calls `checkClear`, unless the clear is a moderator's act.
+        case .levelClear: break
         case .creation, .redefinition, .reranking, .undeletion, .projectErasure, .purge, .rewrite, .retirement: break
         }
     }

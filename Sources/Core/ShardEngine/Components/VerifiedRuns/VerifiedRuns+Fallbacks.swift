@@ -48,7 +48,9 @@ extension VerifiedRuns {
         guard let score = unverifiedScore(of: run, in: whole) else { return [] }
         let levels = score.levels.compactMap { levelNumber(of: $0, in: whole).flatMap(shard.missing(numbered:)) }
         guard levels.isEmpty else { return levels }
-        if !whole.clearsOfAllLevels.isEmpty, case let all = shard.missingLevels(of: whole), !all.isEmpty { return all }
+        if !whole.clears(affecting: run.user).isEmpty, case let all = shard.missingLevels(of: whole), !all.isEmpty {
+            return all
+        }
         return owners(of: score, in: whole).flatMap { owner in
             owner.missingBoards(of: owner.slots(thatMayHave: score).filter { !$0.isDraft })
         }
@@ -140,7 +142,7 @@ extension VerifiedRuns {
         let user = score.user
         let others = whole.unverifiedScores(of: user).filter { $0.run != score.run }
         let rejected = StoredEntry(score: score.score, at: score.at)
-        let lastClear = whole.clearsOfAllLevels.map(\.at).max()
+        let lastClear = whole.clears(affecting: user).map(\.at).max()
         var rewrites: [(Leaderboard, RankedEntry)] = []
         // Levels come first, because the whole may fall back on their entries.
         for owner in owners(of: score, in: whole).reversed() {
@@ -173,7 +175,7 @@ extension VerifiedRuns {
                 }
                 // An older score may be from a cleared level, so only the levels' own entries vouch for one.
                 if let lastClear, slot?.isClosed != true {
-                    let own = level.map { whole.storedLevel($0.value, of: $0.name)?.clears.last?.at } ?? lastClear
+                    let own = level.map { whole.clears(of: $0, affecting: user).last?.at } ?? lastClear
                     if let own { candidates.removeAll { $0.at <= own } }
                     for number in level == nil ? shard.levelNumbers(of: whole) : [] {
                         let levelBoard = shard.residentLeaderboard(number)

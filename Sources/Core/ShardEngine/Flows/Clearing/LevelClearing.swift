@@ -2,39 +2,56 @@ package import Leaderboards
 import RankTrees
 package import ShardModel
 
-/// Takes a level's scores out of all open rankings, a few players in each step (docs/internals/shards.md).
+/// Takes a level's scores out of all open rankings, or brings them back, a few players in each step (docs/internals/shards.md).
 ///
-/// A note marks the level until it is empty. The caller takes the steps, and due work does if the caller is gone.
+/// A note marks the level until that is complete. The caller takes the steps, and due work does if the caller is gone.
 /// Players leave from the last place up, so nobody is promoted along the way.
+///
+/// Precondition: all levels are in memory.
 package struct LevelClearing {
+    /// The value of that note. It is empty for a clear that can't be undone, as beside nodes of 0.3.0.
+    private enum Work: UInt8 {
+        case clear = 1
+        /// A clear, after which the level is deleted with its closed seasons.
+        case purge, undo
+    }
+
     let shard: Shard
 
-    /// Begins a clear, and takes its first step. Precondition: all levels are in memory.
+    /// Begins a clear, and takes its first step.
     package func begin(_ name: LevelName, in key: LeaderboardKey, requestKey: String?, into record: inout RecordBuilder)
         throws(Refusal) -> LevelChange
     {
-        let whole = try shard.defined(key, at: record.time)
-        let id = try shard.levels.changeable(name, of: whole)
-        var level = whole.storedLevel(id) ?? StoredLevel()
-        let request = requestKey.map { IDHash(of: Array($0.utf8)) }
-        if request != nil, level.clears.contains(where: { $0.request == request }) {
-            return shard.levels.change(of: id, in: whole, isChange: false)
-        }
-        guard !level.clears.isEmpty || whole.levelIndex(of: id.dimension).contains(id.value) else {
-            throw .objection(.unknownLevel)
-        }
-        try shard.takeDueSnapshots(of: whole, closingOthers: true, into: &record)
-        try shard.propose(.levelClear(whole, name), into: &record)
-        level.clears = level.clears.suffix(StoredLevel.clearCountMax - 1)
-        level.clears.append(.init(arrivedBy: record.time, at: whole.time(at: record.time), request: request))
-        try shard.levels.store(level, as: id, in: whole, &record)
-        shard.setNote(id.clearingNote, [], in: whole, &record)
-        // The clear has begun, so a step without room is left to `proceed`.
-        try? step(id, of: whole, workMax: RecordBuilder.Work.stepMax, &record)
-        return shard.levels.change(of: id, in: whole, isChange: true)
+        try begin(shard.mayWrite(revision: 4) ? .clear : nil, name, in: key, requestKey: requestKey, into: &record)
     }
 
-    /// Takes the next step, if the level is still being cleared. Precondition: all levels are in memory.
+    /// Begins deleting a level with its settings and all its seasons.
+    package func purge(_ name: LevelName, in key: LeaderboardKey, into record: inout RecordBuilder) throws(Refusal) -> LevelChange {
+        guard shard.mayWrite(revision: 4) else { throw .objection(.olderNodes) }
+        return try begin(.purge, name, in: key, requestKey: nil, into: &record)
+    }
+
+    /// Begins the undo of the last clear.
+    package func undo(_ name: LevelName, in key: LeaderboardKey, into record: inout RecordBuilder) throws(Refusal) -> LevelChange {
+        let whole = try shard.defined(key, at: record.time)
+        let id = try shard.levels.changeable(name, of: whole)
+        if let work = whole.members.notes[id.clearingNote] {
+            guard work == [Work.undo.rawValue] else { throw .objection(.busy) }
+            return shard.levels.change(of: id, in: whole, isChange: false)
+        }
+        guard var stored = whole.storedLevel(id), let clear = stored.clears.popLast(),
+            let level = try LevelRankings(id, of: whole, in: shard)?.level, let kept = level.clearedEntries,
+            kept.clearedAt == clear.arrivedBy, record.time < kept.until, whole.replays.recomputedAt ?? clear.arrivedBy <= clear.arrivedBy
+        else { throw .objection(.noClearToUndo) }
+        guard level.allTime.count == 0 else { throw .objection(.changedSinceClear) }
+        try whole.account?.require(Holdings(entries: level.clearedEntryCount))
+        try shard.propose(.levelClear(whole, name), into: &record)
+        try shard.levels.store(stored, as: id, in: whole, &record)
+        shard.clearedEntries.postponeExpiry(in: level, &record)
+        return start(.undo, id, of: whole, &record)
+    }
+
+    /// Takes the next step, if the level is still being cleared or restored.
     package func proceed(_ name: LevelName, in key: LeaderboardKey, into record: inout RecordBuilder) throws(Refusal)
         -> LevelChange
     {
@@ -46,91 +63,105 @@ package struct LevelClearing {
         return shard.levels.change(of: id, in: whole, isChange: false)
     }
 
+    /// Takes one player's entries out of a level's open rankings, at once.
+    package func remove(_ user: [UInt8], from name: LevelName, in key: LeaderboardKey, into record: inout RecordBuilder)
+        throws(Refusal) -> LevelChange
+    {
+        let whole = try shard.defined(key, at: record.time)
+        let id = try shard.levels.changeable(name, of: whole)
+        guard shard.mayWrite(revision: 4) else { throw .objection(.olderNodes) }
+        if whole.isHeld(user) || whole.hasLaggingLevels || whole.members.notes[id.clearingNote] != nil { throw .objection(.busy) }
+        guard let rankings = try LevelRankings(id, of: whole, in: shard),
+            rankings.level.storedEntry(of: user, in: nil) != nil || rankings.level.clearedPlayer(user) != nil
+        else { throw .unknownUser }
+        try rankings.catchUp(&record)
+        let leaders = [whole, rankings.level].map { shard.leaders(of: $0, watching: user) }
+        try rankings.remove(user, keeping: nil, &record)
+        let removals: [StoredLevel.Clear] = whole.members.notes.decoded(id.removalNote(of: user)) ?? []
+        let removal = StoredLevel.Clear(arrivedBy: record.time, at: whole.time(at: record.time), request: nil)
+        let all = Array((removals + [removal]).suffix(StoredLevel.clearCountMax))
+        shard.setNote(id.removalNote(of: user), all.encoded, in: whole, &record)
+        shard.drafts.refreshDraft(of: user, in: whole, into: &record)
+        for former in leaders { shard.announceLeaders(since: former, into: &record) }
+        whole.recheck()
+        return shard.levels.change(of: id, in: whole, isChange: true)
+    }
+
+    private func begin(
+        _ work: Work?, _ name: LevelName, in key: LeaderboardKey, requestKey: String?, into record: inout RecordBuilder
+    ) throws(Refusal) -> LevelChange {
+        let whole = try shard.defined(key, at: record.time)
+        let id = try shard.levels.changeable(name, of: whole)
+        var level = whole.storedLevel(id) ?? StoredLevel()
+        let request = requestKey.map { IDHash(of: Array($0.utf8)) }
+        if request != nil, level.clears.contains(where: { $0.request == request }) {
+            return shard.levels.change(of: id, in: whole, isChange: false)
+        }
+        guard !level.clears.isEmpty || whole.levelIndex(of: id.dimension).contains(id.value) else {
+            throw .objection(.unknownLevel)
+        }
+        let running = whole.members.notes[id.clearingNote]
+        if running == [Work.undo.rawValue] { throw .objection(.busy) }
+        if running != nil, work == .clear { return shard.levels.change(of: id, in: whole, isChange: false) }
+        try shard.takeDueSnapshots(of: whole, closingOthers: true, into: &record)
+        if work != .purge { try shard.results.checkClear(of: name, in: whole, at: record.time) }
+        try shard.propose(.levelClear(whole, name), into: &record)
+        level.clears = level.clears.suffix(StoredLevel.clearCountMax - 1)
+        level.clears.append(.init(arrivedBy: record.time, at: whole.time(at: record.time), request: request))
+        if work == .purge { level.settings = nil }
+        try shard.levels.store(level, as: id, in: whole, &record)
+        return start(work, id, of: whole, &record)
+    }
+
+    private func start(_ work: Work?, _ id: LevelID, of whole: Leaderboard, _ record: inout RecordBuilder) -> LevelChange {
+        shard.setNote(id.clearingNote, work.map { [$0.rawValue] } ?? [], in: whole, &record)
+        // It has begun, so a step without room is left to `proceed`.
+        try? step(id, of: whole, workMax: RecordBuilder.Work.stepMax, &record)
+        return shard.levels.change(of: id, in: whole, isChange: true)
+    }
+
     private func step(_ id: LevelID, of whole: Leaderboard, workMax: Int, _ record: inout RecordBuilder) throws(Refusal)
     {
-        let level = LevelKey(
-            whole: whole.key, dimension: whole.form.definition.dimensions[id.dimension],
-            value: String(decoding: id.value, as: UTF8.self))
-        if let number = shard.number(of: level, in: whole) {
-            let levelBoard = try shard.loaded(number)
-            try shard.takeDueSnapshots(of: whole, closingOthers: true, into: &record)
-            try catchUp(levelBoard, with: whole, &record)
-            try removePlayers(of: levelBoard, level, from: whole, workMax: workMax, &record)
-            if levelBoard.allTime.count > 0 { return }
+        let work = whole.members.notes[id.clearingNote]?.first.flatMap(Work.init)
+        if let rankings = try LevelRankings(id, of: whole, in: shard) {
+            try rankings.catchUp(&record)
+            let level = rankings.level
+            let owners = work == .undo ? [whole, level] : [whole]
+            let leaders = owners.map(shard.leadingMembers)
+            let isComplete: Bool
+            do {
+                defer {
+                    for (owner, former) in zip(owners, leaders) { shard.announceLeaders(replacing: former, in: owner, &record) }
+                }
+                isComplete = try advance(work, rankings, whole.storedLevel(id), workMax: workMax, &record)
+            }
+            guard isComplete else { return }
+            if work == .purge { shard.dimensionValues.free(level, of: whole, into: &record) }
         }
         shard.setNote(id.clearingNote, nil, in: whole, &record)
         whole.recheck()
     }
 
-    /// Closes the seasons of a level that must not change any more.
-    private func catchUp(_ level: Leaderboard, with whole: Leaderboard, _ record: inout RecordBuilder) throws(Refusal) {
-        try record.requireRoomForClosing()
-        shard.closeLaggingSeasons(of: level, in: whole, into: &record)
-        try shard.takeDueSnapshots(of: level, into: &record)
-        // Like a score, a clear gives its period a snapshot. Otherwise the one before would stand for it.
-        guard whole.form.hasSnapshots else { return }
-        let now = whole.time(at: record.time)
-        for window in whole.definition.windows where window.snapshotsKept != nil {
-            guard let season = try shard.seasonToOpen(of: window, at: now, in: whole, now: now) else { continue }
-            shard.open(season, of: window, in: whole, into: &record)
+    /// Returns whether no player is left.
+    private func advance(
+        _ work: Work?, _ rankings: LevelRankings, _ stored: StoredLevel?, workMax: Int, _ record: inout RecordBuilder
+    ) throws(Refusal) -> Bool {
+        let (level, end, workEnd) = (rankings.level, record.batchEnd, record.work + workMax)
+        if work == .clear, let time = stored?.clears.last?.arrivedBy, !shard.clearedEntries.begin(at: time, in: level, &record) {
+            return false
         }
-        shard.matchSeasons(of: level, to: whole, at: now, onlySnapshots: true, into: &record)
-    }
-
-    private func removePlayers(
-        of levelBoard: Leaderboard, _ level: LevelKey, from whole: Leaderboard, workMax: Int,
-        _ record: inout RecordBuilder
-    ) throws(Refusal) {
-        let prefix = LevelKey(whole: whole.key, dimension: level.dimension, value: "").key.id.utf8
-        var (siblings, crossing) = ([Leaderboard](), [Leaderboard]())
-        let hasOneDimension = whole.form.definition.runDimensions.count == 1
-        for other in try shard.levelNumbers(of: whole).map(shard.loaded)
-        where other !== levelBoard && other.kind == .level {
-            let isSibling = hasOneDimension || other.key.id.utf8.starts(with: prefix)
-            if isSibling { siblings.append(other) } else { crossing.append(other) }
-        }
-        let (leaders, remainder) = (shard.leadingMembers(of: whole), LevelRemainder(whole.definition))
-        defer { shard.announceLeaders(replacing: leaders, in: whole, &record) }
-        let (end, workEnd) = (record.batchEnd, record.work + workMax)
-        while record.isBefore(end), record.work < workEnd, levelBoard.allTime.count > 0,
-            let last = levelBoard.allTime.ranking.forest.entry(at: levelBoard.allTime.count - 1, in: 0)
-        {
-            let user = levelBoard.members.name(of: levelBoard.allTime.member(of: last.slot))
-            let lost = levelBoard.openEntries(of: user)
-            for other in crossing.having(user, &record) {
-                try catchUp(other, with: whole, &record)
-                let former = shard.leadingMembers(of: other)
-                let changes = remainder.withoutCopies(of: lost, among: other.openEntries(of: user))
-                try rewrite(changes, of: user, in: other, &record)
-                shard.announceLeaders(replacing: former, in: other, &record)
+        while record.isBefore(end), record.work < workEnd {
+            if work == .undo {
+                guard let next = level.nextClearedPlayer else { return shard.clearedEntries.dropSome(of: level, &record) }
+                try rankings.restore(next, &record)
+                continue
             }
-            let changes = remainder.changes(of: whole.openEntries(of: user), without: lost) {
-                siblings.having(user, &record).map { $0.openEntries(of: user) }
-            }
-            try rewrite(changes, of: user, in: whole, &record)
-            _ = user.withUnsafeBytes { name in
-                shard.apply(shard.log(RemovalOperation(leaderboard: levelBoard.number, user: name), into: &record))
-            }
-            // Readers of a level wait for the whole's last record.
-            shard.changed(whole)
-            record.work += 1 + lost.count + 2 * changes.count
+            let index = level.allTime.count - 1
+            guard index >= 0, let last = level.allTime.ranking.forest.entry(at: index, in: 0) else { return true }
+            let place = level.rules.tie == .last ? ~UInt32(index) : UInt32(index)
+            try rankings.remove(level.members.name(of: level.allTime.member(of: last.slot)), keeping: work == .clear ? place : nil, &record)
         }
-    }
-
-    private func rewrite(
-        _ changes: [LevelRemainder.Change], of user: [UInt8], in leaderboard: Leaderboard, _ record: inout RecordBuilder
-    ) throws(Refusal) {
-        // With room for the removal from the level, and for the end of the clear.
-        var count = 1024
-        for (season, entry) in changes {
-            count += record.measure(
-                RewriteOperation(
-                    leaderboard: 0, season: season, user: user, entry: entry, earlierTieCount: nil, content: .zero))
-        }
-        try record.reserve(count)
-        for (season, entry) in changes {
-            shard.rewriteEntry(of: user, in: season, of: leaderboard, to: entry, into: &record)
-        }
+        return work != .undo && level.allTime.count == 0
     }
 }
 
@@ -153,22 +184,6 @@ extension LevelClearing: TimedWork {
             if !record.isPutOff { throw error }
         }
         return 1
-    }
-}
-
-extension [Leaderboard] {
-    fileprivate func having(_ user: [UInt8], _ record: inout RecordBuilder) -> [Leaderboard] {
-        let found = filter { level in user.withUnsafeBytes { level.hasMember($0) } }
-        record.work += count / 32 + found.count
-        return found
-    }
-}
-
-extension Leaderboard {
-    fileprivate func openEntries(of user: [UInt8]) -> LevelRemainder.Entries {
-        guard let member = members.find(user) else { return [] }
-        let seasons: [SeasonName?] = slots(withEntryOf: member).filter { !$0.isDraft }.map { $0.name }
-        return (seasons + [nil]).compactMap { season in storedEntry(of: user, in: season).map { (season, $0) } }
     }
 }
 

@@ -30,7 +30,11 @@ extension Shard {
         guard let member = leaderboard.findMember(user) else { return false }
         // Finding the sealed seasons of a member would mean reading all of them. So anyone with a name counts as a
         // member of one.
-        if !leaderboard.hasClosedSeasons, !leaderboard.isInOpenBoard(member) { return false }
+        if !leaderboard.hasClosedSeasons, !leaderboard.isInOpenBoard(member),
+            leaderboard.clearedPlayer(Array(user)) == nil
+        {
+            return false
+        }
         return erase(user, from: leaderboard, reach: .leaderboard, into: &record)
     }
 

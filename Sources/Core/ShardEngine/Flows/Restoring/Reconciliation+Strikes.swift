@@ -37,7 +37,7 @@ extension Reconciliation {
     private func rewriteEntries(as result: StrikeResult, from notes: Notes, _ record: inout RecordBuilder) -> Bool {
         let (user, score) = (result.subject.user, result.subject.score)
         var rewrites: [(ranking: AffectedRanking, entry: StoredEntry?)] = []
-        for ranking in shard.striking.rankings(affectedBy: score, of: whole) {
+        for ranking in shard.striking.rankings(affectedBy: score, of: user, in: whole) {
             guard let entry = ranking.leaderboard.storedEntry(of: user, in: ranking.slot?.name) else { continue }
             guard let change = result.changes.first(where: ranking.matches) else {
                 if entry.score == score.score, entry.at == score.at { return false }

@@ -30,8 +30,9 @@ struct AffectedRanking {
     }
 
     /// Whether the score's level was cleared after it, while this ranking was open.
-    func wasCleared(of score: RecordedScore) -> Bool {
-        whole.clearTime(ofRunOn: score.runDimensions ?? [], receivedAt: score.receivedAt).map(wasOpen(at:)) ?? false
+    func wasCleared(of score: RecordedScore, by user: [UInt8]) -> Bool {
+        whole.clearTime(ofRunOn: score.runDimensions ?? [], by: user, receivedAt: score.receivedAt).map(wasOpen(at:))
+            ?? false
     }
 
     func wasOpen(at time: Timestamp) -> Bool {
@@ -91,7 +92,7 @@ extension Scoring {
 
 extension Striking {
     /// Each leaderboard's all-time ranking comes before its seasons. Precondition: the score's levels are in memory.
-    func rankings(affectedBy score: RecordedScore, of whole: Leaderboard) -> [AffectedRanking] {
+    func rankings(affectedBy score: RecordedScore, of user: [UInt8], in whole: Leaderboard) -> [AffectedRanking] {
         var owners: [(Leaderboard, FeedEvent.Dimension?)] = [(whole, nil)]
         for (number, level) in shard.strikes.levels(of: score, in: whole) {
             owners.append((shard.residentLeaderboard(number), level))
@@ -118,7 +119,7 @@ extension Striking {
                 }
                 .filter { $0.mayCount(score, windows: whole.form.windowNames, rebuiltAt: rebuiltAt) }
             return ([AffectedRanking(leaderboard: leaderboard, whole: whole, level: level, slot: nil)] + seasons)
-                .filter { !$0.hasLost(score) && !$0.wasCleared(of: score) }
+                .filter { !$0.hasLost(score) && !$0.wasCleared(of: score, by: user) }
         }
     }
 }

@@ -49,7 +49,7 @@ struct StrikeEvidence {
             scores[$0].generation == scores[$0 - 1].generation && scores[$0].previous != nil
                 && scores[$0].previous != scores[$0 - 1].result
         }
-        if whole.hasManagedLevels { accountForClears(in: whole) }
+        if whole.hasManagedLevels || whole.hasLevelRemovals { accountForClears(in: whole) }
         if whole.hasVoidScores { accountForVoidScores(in: whole) }
     }
 
@@ -63,9 +63,9 @@ struct StrikeEvidence {
 
     /// Clearing a level changes the all-time entry without an event, which explains the next gap.
     private mutating func accountForClears(in whole: Leaderboard) {
-        clears = whole.clearsOfAllLevels
-        let levels = Set(scores.flatMap(\.levels)).compactMap { whole.storedLevel($0.value, of: $0.name) }
-        for time in levels.flatMap(\.clears).map(\.arrivedBy).sorted() where scores[0].receivedAt <= time {
+        clears = whole.clears(affecting: user)
+        let own = Set(scores.flatMap(\.levels)).flatMap { [user] in whole.clears(of: $0, affecting: user) }
+        for time in own.map(\.arrivedBy).sorted() where scores[0].receivedAt <= time {
             if let index = gaps.firstIndex(where: { scores[$0].receivedAt >= time }) { gaps.remove(at: index) }
         }
     }
@@ -89,7 +89,8 @@ struct StrikeEvidence {
             return current
         }
         let definition = scoring.definition
-        let fallback = Fallback(definition: definition, current: current, target: target, struck: struck.union(voided),
+        let fallback = Fallback(
+            definition: definition, current: current, target: target, struck: struck.union(voided),
             mixOf: ranking.level == nil ? ranking.whole : nil)
         if ranking.isPresumed, try !isCopyOfAllTime(in: ranking, fallback) { return current }
         let outcome = try outcome(in: ranking, fallback)
@@ -229,7 +230,8 @@ struct StrikeEvidence {
         guard let level = ranking.level, reachesTarget else { return false }
         let first = scores[gaps.last ?? 0]
         return first.receivedAt < ranking.leaderboard.createdAt
-            || ranking.whole.clearTime(ofRunOn: [level], receivedAt: first.receivedAt).map(ranking.wasOpen(at:)) == true
+            || ranking.whole.clearTime(ofRunOn: [level], by: user, receivedAt: first.receivedAt).map(
+                ranking.wasOpen(at:)) == true
     }
 
     /// Whether the scores begin with the one that created the entry, and have no gap.
@@ -246,7 +248,7 @@ struct StrikeEvidence {
         let scoring = ranking.leaderboard.scoring(of: ranking.slot)
         return indices.compactMap { scoring.counted(scores[$0]) }.filter { score in
             let isOwn = ranking.level.map { score.id == target.id || score.runDimensions?.contains($0) == true } ?? true
-            return isOwn && !ranking.wasCleared(of: score)
+            return isOwn && !ranking.wasCleared(of: score, by: user)
         }
     }
 

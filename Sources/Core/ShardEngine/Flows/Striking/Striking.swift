@@ -15,7 +15,7 @@ package struct Striking {
         let stored = shard.strikes.levels(of: target, in: whole).compactMap { shard.missing(numbered: $0.number) }
         guard stored.isEmpty else { return stored }
         if case let levels = shard.reviews.missingForRules(of: whole), !levels.isEmpty { return levels }
-        let rankings = rankings(affectedBy: target, of: whole)
+        let rankings = rankings(affectedBy: target, of: command.user, in: whole)
         return rankings.compactMap { ranking in
             guard let slot = ranking.slot, slot.board == nil else { return nil }
             return .season(leaderboard: ranking.leaderboard.number, window: slot.window, season: slot.season.id)
@@ -53,7 +53,7 @@ package struct Striking {
             if !command.isStriking, !command.isDryRun { try openRebuiltSeasons(for: target, in: owner, into: &record) }
             try shard.takeDueSnapshots(of: owner, into: &record)
         }
-        let rankings = rankings(affectedBy: target, of: whole)
+        let rankings = rankings(affectedBy: target, of: user, in: whole)
         guard rankings.count <= AffectedRanking.countMax else {
             throw .limitReached(what: "rankings for one strike", limit: AffectedRanking.countMax)
         }
@@ -69,6 +69,8 @@ package struct Striking {
         let undone = whole.strikeResults(of: user).first { $0.subject.score.id == target.id }?.changes ?? []
         shard.carryOut(StrikeOperation(leaderboard: whole.number, result: result), into: &record)
         if command.isStriking {
+            // The undo of a clear would bring the score back.
+            for level in owners.dropFirst() { shard.clearedEntries.drop(user, in: level, &record) }
             let struck = Set(whole.strikes(of: user).map(\.score.id))
             let others = (command.scores + watch.scores).filter { !struck.contains($0.id) }
             shard.reviews.passOnReviews(of: target, among: others, by: user, in: whole, &record)

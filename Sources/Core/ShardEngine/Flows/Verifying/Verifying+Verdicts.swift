@@ -122,7 +122,9 @@ extension Verifying {
     /// Whether one of a run's levels was cleared while it waited.
     func wasCleared(_ run: Run, in whole: Leaderboard) -> Bool {
         let levels = run.attributes.filter { whole.form.definition.runDimensions.contains($0.name) }
-        return whole.storedRun(run.id)?.queuedAt.flatMap { whole.clearTime(ofRunOn: levels, receivedAt: $0) } != nil
+        return whole.storedRun(run.id)?.queuedAt.flatMap {
+            whole.clearTime(ofRunOn: levels, by: run.user, receivedAt: $0)
+        } != nil
     }
 }
 

@@ -76,6 +76,7 @@ enum OperationTag: UInt8 {
     case dropRuns = 125
     case unchangedRun = 126
     case conclude = 127
+    case clearedEntries = 128
 }
 
 /// An operation that a record holds as its tag, followed by what `write` writes.

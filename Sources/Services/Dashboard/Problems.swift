@@ -77,6 +77,13 @@ extension AdminProblem {
         case .objection(.noAttemptsLeft): self.init(.notPossible, "These players have used all their attempts.")
         case .objection(.unknownRun), .objection(.noRuns): self.init(.notFound, "This run no longer exists.")
         case .objection(.rankingOff): self.init(.notFound, "This ranking is turned off.")
+        case .objection(.noLevelClearToUndo):
+            self.init(
+                .notPossible, "This clear can’t be undone any more. That ends after seven days, or with a re-ranking.")
+        case .objection(.levelHasNewScores): self.init(.notPossible, "The level has new scores since it was cleared.")
+        case .objection(.unknownAdjustment): self.init(.notFound, "These points were removed already.")
+        case .objection(.endedSeason):
+            self.init(.notPossible, "This would change a season that has ended. Confirm that first.")
         case .objection(.runDecided): self.init(.notPossible, "This run already has a verdict, or has expired.")
         case .objection(.olderNodes):
             self.init(.notPossible, "This will be available once all nodes have been upgraded.")

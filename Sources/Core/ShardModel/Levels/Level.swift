@@ -33,6 +33,9 @@ package struct LevelSettings: Hashable, Sendable, FieldCoded {
 
 /// A level without its ranking.
 package struct Level: Hashable, Sendable, FieldCoded {
+    /// For how long a clear can be undone.
+    package static let undoTime = Duration.seconds(7 * 86_400)
+
     package var value: String
     /// Nil unless the level was declared.
     package var settings: LevelSettings?

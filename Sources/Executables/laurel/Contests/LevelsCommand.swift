@@ -3,8 +3,8 @@ import Formats
 
 struct LevelsCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "levels", abstract: "The levels or tracks of a leaderboard: list, set, unset, clear.",
-        subcommands: [List.self, Change.self, Unset.self, Clear.self])
+        commandName: "levels", abstract: "The levels or tracks of a leaderboard: list, set, clear, remove.",
+        subcommands: [List.self, Change.self, Unset.self, Clear.self, UndoClear.self, Remove.self, Purge.self])
 
     struct Kind: ParsableArguments {
         @Option(help: "The run dimension of the levels. Default: the first.") var by: String?
@@ -94,11 +94,44 @@ struct LevelsCommand: AsyncParsableCommand {
         @OptionGroup var confirmation: Confirmation
 
         func run() async throws {
-            try confirmation.check("This removes the scores of \(target.level), and can't be undone.")
+            try confirmation.check("This removes the scores of \(target.level). You can undo that for seven days.")
             let level = try await target.board.ask(
                 .post, "\(target.path)/clear", target.query, requestKey: idempotencyKey)
             let state = level["clearing"] == nil ? "is cleared" : "is being cleared in the background"
             try target.board.show(level, text: "\(target.level) \(state).")
+        }
+    }
+
+    struct UndoClear: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(abstract: "Bring back the scores of a level's last clear.")
+        @OptionGroup var target: Target
+
+        func run() async throws {
+            let level = try await target.board.ask(.post, "\(target.path)/undo-clear", target.query)
+            let state = level["clearing"] == nil ? "are back" : "are returning in the background"
+            try target.board.show(level, text: "The scores of \(target.level) \(state).")
+        }
+    }
+
+    struct Remove: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(abstract: "Remove one player's entry from a level.")
+        @OptionGroup var target: Target
+        @Argument(help: "The player's id.") var user: String
+
+        func run() async throws {
+            let dimension = try await target.board.ask(.get, "levels", target.query + [("limit", "1")])[cell: "by"]
+            _ = try await target.board.ask(.delete, "entries/\(escaped(user))", [("ranking", "\(dimension):\(target.level)")])
+        }
+    }
+
+    struct Purge: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(abstract: "Delete a level with all its scores, even in closed seasons.")
+        @OptionGroup var target: Target
+        @OptionGroup var confirmation: Confirmation
+
+        func run() async throws {
+            try confirmation.check("This deletes \(target.level) with all its scores, and can't be undone.")
+            _ = try await target.board.ask(.delete, target.path, target.query + [("purge", "true")])
         }
     }
 }

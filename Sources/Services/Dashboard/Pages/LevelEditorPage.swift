@@ -6,7 +6,7 @@ import PageParts
 import ShardModel
 import UseCases
 
-/// Sets a level's title and bounds, and retires or clears it. Without `value` in the query, it adds a level.
+/// Sets a level's title and bounds, and retires, clears or deletes it. Without `value` in the query, it adds a level.
 struct LevelEditorPage: DashboardPage {
     let state: PageState
     let definition: LeaderboardDefinition
@@ -82,13 +82,14 @@ struct LevelEditorPage: DashboardPage {
         }
         let done = toast(for: [
             "save": "Saved.", "retire": "Level retired.", "reopen": "Level reopened.", "clear": "Level cleared.",
+            "undo-clear": "The level’s scores are back.", "remove": "The player was removed from this level.",
         ])
         return frame(
             level?.label ?? "New level", in: "Leaderboards",
             trail: "\(boardTrail) / <a href=\"\(boardPath)/levels?dimension=\(dimension)\">Levels</a>",
             heading: heading ?? "A <strong>new level</strong> for \(thisBoard)", remark: remark, isSplit: true,
             mayChange ? editor : "<p>You don’t have permission to change this.</p>",
-            overlays: "\(mayChange ? level.map(clearDialog) : nil)\(done)")
+            overlays: "\(mayChange ? level.map(dialogs) : nil)\(done)")
     }
 
     private func actions(_ level: Level) -> HTML {
@@ -99,8 +100,35 @@ struct LevelEditorPage: DashboardPage {
             <div class="beside"><section><h2>Manage level</h2><div class="stack">\(retiring)\
             <p class="small soft">A retired level keeps its ranking, but refuses new scores and leaves the overall standings.</p></div>
             <div class="stack"><a class="button danger" href="#clear">Clear level…</a>\
-            <p class="small soft">Removes its scores, for example when its layout changes.</p></div></section></div>
+            <p class="small soft">Removes its scores, for example when its layout changes.</p></div>\(undoing(level))
+            <div class="stack"><a class="button danger" href="#purge">Delete level…</a>\
+            <p class="small soft">For a level that should never have existed.</p></div></section>
+            <section><h2>Remove a player</h2><form class="stack" method="post" action="\(path)">\
+            \(hiddenInputs(identity + [("do", "remove")]))\
+            \(mistake(if: form["do"] == "remove").input("user", "Player ID", form["user"] ?? query["user"], "required autocomplete=\"off\"", hint: "Removes their entry from this level’s open rankings. This can’t be undone."))\
+            <p class="acts"><button class="button danger">Remove entry</button></p></form></section></div>
             """
+    }
+
+    private func undoing(_ level: Level) -> HTML? {
+        guard let time = level.clearedAt, definition.time(at: now) < time.advanced(by: Level.undoTime) else {
+            return nil
+        }
+        return """
+            <div class="stack">\(mistake(if: form["do"] == "undo-clear").message)\
+            \(button("Undo the clear", to: path, identity + [("do", "undo-clear")]))\
+            <p class="small soft">Possible for seven days, until the level gets a new score.</p></div>
+            """
+    }
+
+    private func dialogs(_ level: Level) -> HTML {
+        let field = mistake(if: form["do"] == "purge").input(
+            "name", "Type \(id) to confirm", nil, "autocomplete=\"off\"")
+        let purging = dialog(
+            id: "purge", identity + [("do", "purge")], to: "\(path)#purge", "Delete <bdi>\(level.label)</bdi>?",
+            "<p>This deletes its settings and all its scores, which also changes the standings of closed seasons. This can’t be undone.</p>\(field)",
+            "Delete level")
+        return "\(clearDialog(level))\(purging)"
     }
 
     private func clearDialog(_ level: Level) -> HTML {
@@ -109,7 +137,7 @@ struct LevelEditorPage: DashboardPage {
         return dialog(
             id: "clear", identity + [("do", "clear"), ("once", String(now.milliseconds))], to: "\(path)#clear",
             "Clear <bdi>\(level.label)</bdi>?",
-            "<p>This removes its scores from the all-time ranking and open seasons. Closed seasons keep theirs. This can’t be undone.</p>\(field)",
+            "<p>This removes its scores from the all-time ranking and open seasons. Closed seasons keep theirs. You can undo this for seven days.</p>\(field)",
             "Clear level")
     }
 
@@ -135,6 +163,20 @@ struct LevelEditorPage: DashboardPage {
             }
             _ = try await context.actions.clearLevel(
                 name, in: context.id, requestKey: context.form["once"], by: context.principal)
+        case "undo-clear": try await context.actions.undoClear(of: name, in: context.id, by: context.principal)
+        case "purge":
+            guard context.form["name"] == context.id else {
+                throw AdminProblem(.invalidFields, "Type \(context.id) to confirm. Nothing was deleted.")
+            }
+            try await context.actions.purgeLevel(name, in: context.id, by: context.principal)
+            return .redirect(to: "\(context.boardPath)/levels?dimension=\(page.dimension)#")
+        case "remove":
+            do {
+                let user = try await context.player(context.form, on: context.id).name
+                try await context.actions.removeEntry(of: user, from: name, in: context.id, by: context.principal)
+            } catch ServiceError.refused(.unknownUser) {
+                throw AdminProblem(.invalidFields, "No player with this ID has an entry on this level.")
+            }
         default: throw AdminProblem.notFound
         }
         // Without a fragment of its own, the redirect would open the dialog again.

@@ -44,7 +44,7 @@ struct LevelsPage: SimplePage {
             title, in: "Leaderboards", trail: boardTrail, heading: "\(thisBoard) has <strong>\(count)</strong>.",
             remark: "Each \(levels.dimension) has its own ranking and record.", isSplit: true,
             """
-            <section><h2>All-time records</h2>\(tabs(levels))\(table(levels))\(nextLink(levels))</section>
+            <section><h2>\(levels.season.map { "Records of \($0)" } ?? "All-time records")</h2>\(tabs(levels))\(table(levels))\(nextLink(levels))</section>
             <div class="beside"><section><h2>Find a level</h2><form class="input joined" action="\(boardPath)/levels">\
             \(hiddenInputs([("dimension", levels.dimension)]))<label class="unseen" for="prefix">Start of its ID</label>\
             <input id="prefix" name="prefix" value="\(prefix ?? "")" placeholder="Start of its ID" autocomplete="off" autocapitalize="off">\
@@ -65,7 +65,8 @@ struct LevelsPage: SimplePage {
         let format = ScoreFormat(levels.records.map(\.score), of: definition)
         let rows: [HTML] = levels.rows.map { row in
             let level = row.level
-            let ranking = BoardSelector(dimension: levels.dimension, value: level.value)
+            let ranking = BoardSelector(
+                window: definition.longestBoard.window, dimension: levels.dimension, value: level.value)
             let notes = [
                 level.label == level.value ? nil : level.value, level.isRetired ? "retired" : nil,
                 level.isClearing ? "being cleared" : nil,

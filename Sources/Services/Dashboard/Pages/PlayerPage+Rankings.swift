@@ -101,12 +101,20 @@ extension PlayerPage {
             let board: HTML? = definition.contest.rankingsOff.contains(.scores) ? "\(boardLabel(id)), " : nil
             return """
                 <th scope="row" class="nested"><a href="\(home)/leaderboards/\(Form.encoded(id))?\(ranking.query)">\
-                <bdi>\(label)</bdi></a> <small>\(board)\(kind)\(standing.page.season ?? "all time")</small></th>
+                <bdi>\(label)</bdi></a> <small>\(board)\(kind)\(standing.page.season ?? "all time")</small>\(removal(from: ranking, label, of: id))</th>
                 """
         }
         let season = standing.season ?? (definition.isPlainSet ? "sorted set" : "all time")
         let scope = definition.runDimensions.sorted().map { ", any \($0)" }.joined()
         return "<th scope=\"row\">\(link(toBoard: id)) <small>\(season)\(scope)</small>\(attachmentLink(standing))</th>"
+    }
+
+    private func removal(from level: BoardSelector, _ label: String, of id: String) -> HTML? {
+        guard mayChange, let value = level.value else { return nil }
+        let editor = LevelEditorPage.address(
+            "\(home)/leaderboards/\(Form.encoded(id))", LevelName(dimension: level.dimension, value: value))
+        return
+            " <small><a href=\"\(editor)&user=\(Form.encoded(name))#user\">Remove…<span class=\"unseen\"> from <bdi>\(label)</bdi></span></a></small>"
     }
 
     private func attachmentLink(_ standing: Standing) -> HTML? {

@@ -123,6 +123,7 @@ package enum ProblemCode: String, CaseIterable, ErrorCode {
     case alreadyClaimed = "already_claimed"
     case unknownGroup = "unknown_group"
     case rankingOff = "ranking_off"
+    case unknownAdjustment = "unknown_adjustment"
     case clockGoesBack = "clock_goes_back"
     case liveProject = "live_project"
     case notCaughtUp = "not_caught_up"
@@ -252,6 +253,7 @@ extension ProblemCode {
         case .alreadyClaimed: (409, "The reward was claimed before")
         case .unknownGroup: (404, "There is no such group")
         case .rankingOff: (404, "The ranking is turned off")
+        case .unknownAdjustment: (404, "There is no such adjustment")
         case .clockGoesBack: (409, "The clock can't go back")
         case .liveProject: (403, "This is for test projects only")
         case .notCaughtUp: (409, "Background work has not caught up")

@@ -7,20 +7,20 @@ import ShardModel
 struct ClearedEntries {
     let shard: Shard
 
-    static let keptTime = Duration.seconds(7 * 86_400)
-
     /// Starts keeping the entries of a clear, in place of an earlier one's. Returns false if it needs another step.
     func begin(at time: Timestamp, in level: Leaderboard, _ record: inout RecordBuilder) -> Bool {
         if level.clearedEntries?.clearedAt == time { return true }
         guard dropSome(of: level, &record) else { return false }
-        shard.setNote(Note.clearedEntries, KeptClear(clearedAt: time, until: time.advanced(by: Self.keptTime)).encoded, in: level, &record)
+        shard.setNote(
+            Note.clearedEntries, KeptClear(clearedAt: time, until: time.advanced(by: Level.undoTime)).encoded,
+            in: level, &record)
         return true
     }
 
     /// Keeps the entries from expiring under an undo that has begun.
     func postponeExpiry(in level: Leaderboard, _ record: inout RecordBuilder) {
         guard let kept = level.clearedEntries else { return }
-        let later = KeptClear(clearedAt: kept.clearedAt, until: record.time.advanced(by: Self.keptTime))
+        let later = KeptClear(clearedAt: kept.clearedAt, until: record.time.advanced(by: Level.undoTime))
         shard.setNote(Note.clearedEntries, later.encoded, in: level, &record)
     }
 
@@ -54,7 +54,9 @@ struct ClearedEntries {
         return false
     }
 
-    private func log(_ step: ClearedEntriesOperation.Step, of user: [UInt8], in level: Leaderboard, _ record: inout RecordBuilder) {
+    private func log(
+        _ step: ClearedEntriesOperation.Step, of user: [UInt8], in level: Leaderboard, _ record: inout RecordBuilder
+    ) {
         shard.carryOut(ClearedEntriesOperation(leaderboard: level.number, step: step, user: user), into: &record)
     }
 }
@@ -96,10 +98,12 @@ extension ClearedEntries: ShardComponent {
     func export(_ user: [UInt8], from level: Leaderboard, to data: inout PlayerData) {
         guard let kept = level.clearedPlayer(user), let name = level.rankedLevel else { return }
         for own in kept.entries where own.owner == .level {
-            let board = BoardSelector(window: own.season?.window, season: own.season?.id, dimension: name.name, value: name.value)
+            let board = BoardSelector(
+                window: own.season?.window, season: own.season?.id, dimension: name.name, value: name.value)
             let metadata = own.entry.metadata.isEmpty ? nil : own.entry.metadata
             var row = PlayerData.Row(
-                board, Entry(rank: Rank(0), user: user, score: own.entry.score, updatedAt: own.entry.at, metadata: metadata))
+                board,
+                Entry(rank: Rank(0), user: user, score: own.entry.score, updatedAt: own.entry.at, metadata: metadata))
             row.isDraft = true
             data.rows.append(row)
         }

@@ -26,13 +26,17 @@ package struct LevelClearing {
     }
 
     /// Begins deleting a level with its settings and all its seasons.
-    package func purge(_ name: LevelName, in key: LeaderboardKey, into record: inout RecordBuilder) throws(Refusal) -> LevelChange {
+    package func purge(_ name: LevelName, in key: LeaderboardKey, into record: inout RecordBuilder) throws(Refusal)
+        -> LevelChange
+    {
         guard shard.mayWrite(revision: 4) else { throw .objection(.olderNodes) }
         return try begin(.purge, name, in: key, requestKey: nil, into: &record)
     }
 
     /// Begins the undo of the last clear.
-    package func undo(_ name: LevelName, in key: LeaderboardKey, into record: inout RecordBuilder) throws(Refusal) -> LevelChange {
+    package func undo(_ name: LevelName, in key: LeaderboardKey, into record: inout RecordBuilder) throws(Refusal)
+        -> LevelChange
+    {
         let whole = try shard.defined(key, at: record.time)
         let id = try shard.levels.changeable(name, of: whole)
         if let work = whole.members.notes[id.clearingNote] {
@@ -41,9 +45,10 @@ package struct LevelClearing {
         }
         guard var stored = whole.storedLevel(id), let clear = stored.clears.popLast(),
             let level = try LevelRankings(id, of: whole, in: shard)?.level, let kept = level.clearedEntries,
-            kept.clearedAt == clear.arrivedBy, record.time < kept.until, whole.replays.recomputedAt ?? clear.arrivedBy <= clear.arrivedBy
-        else { throw .objection(.noClearToUndo) }
-        guard level.allTime.count == 0 else { throw .objection(.changedSinceClear) }
+            kept.clearedAt == clear.arrivedBy, record.time < kept.until,
+            whole.replays.recomputedAt ?? clear.arrivedBy <= clear.arrivedBy
+        else { throw .objection(.noLevelClearToUndo) }
+        guard level.allTime.count == 0 else { throw .objection(.levelHasNewScores) }
         try whole.account?.require(Holdings(entries: level.clearedEntryCount))
         try shard.propose(.levelClear(whole, name), into: &record)
         try shard.levels.store(stored, as: id, in: whole, &record)
@@ -70,7 +75,9 @@ package struct LevelClearing {
         let whole = try shard.defined(key, at: record.time)
         let id = try shard.levels.changeable(name, of: whole)
         guard shard.mayWrite(revision: 4) else { throw .objection(.olderNodes) }
-        if whole.isHeld(user) || whole.hasLaggingLevels || whole.members.notes[id.clearingNote] != nil { throw .objection(.busy) }
+        if whole.isHeld(user) || whole.hasLaggingLevels || whole.members.notes[id.clearingNote] != nil {
+            throw .objection(.busy)
+        }
         guard let rankings = try LevelRankings(id, of: whole, in: shard),
             rankings.level.storedEntry(of: user, in: nil) != nil || rankings.level.clearedPlayer(user) != nil
         else { throw .unknownUser }
@@ -113,7 +120,9 @@ package struct LevelClearing {
         return start(work, id, of: whole, &record)
     }
 
-    private func start(_ work: Work?, _ id: LevelID, of whole: Leaderboard, _ record: inout RecordBuilder) -> LevelChange {
+    private func start(_ work: Work?, _ id: LevelID, of whole: Leaderboard, _ record: inout RecordBuilder)
+        -> LevelChange
+    {
         shard.setNote(id.clearingNote, work.map { [$0.rawValue] } ?? [], in: whole, &record)
         // It has begun, so a step without room is left to `proceed`.
         try? step(id, of: whole, workMax: RecordBuilder.Work.stepMax, &record)
@@ -131,7 +140,9 @@ package struct LevelClearing {
             let isComplete: Bool
             do {
                 defer {
-                    for (owner, former) in zip(owners, leaders) { shard.announceLeaders(replacing: former, in: owner, &record) }
+                    for (owner, former) in zip(owners, leaders) {
+                        shard.announceLeaders(replacing: former, in: owner, &record)
+                    }
                 }
                 isComplete = try advance(work, rankings, whole.storedLevel(id), workMax: workMax, &record)
             }
@@ -147,19 +158,25 @@ package struct LevelClearing {
         _ work: Work?, _ rankings: LevelRankings, _ stored: StoredLevel?, workMax: Int, _ record: inout RecordBuilder
     ) throws(Refusal) -> Bool {
         let (level, end, workEnd) = (rankings.level, record.batchEnd, record.work + workMax)
-        if work == .clear, let time = stored?.clears.last?.arrivedBy, !shard.clearedEntries.begin(at: time, in: level, &record) {
+        if work == .clear, let time = stored?.clears.last?.arrivedBy,
+            !shard.clearedEntries.begin(at: time, in: level, &record)
+        {
             return false
         }
         while record.isBefore(end), record.work < workEnd {
             if work == .undo {
-                guard let next = level.nextClearedPlayer else { return shard.clearedEntries.dropSome(of: level, &record) }
+                guard let next = level.nextClearedPlayer else {
+                    return shard.clearedEntries.dropSome(of: level, &record)
+                }
                 try rankings.restore(next, &record)
                 continue
             }
             let index = level.allTime.count - 1
             guard index >= 0, let last = level.allTime.ranking.forest.entry(at: index, in: 0) else { return true }
             let place = level.rules.tie == .last ? ~UInt32(index) : UInt32(index)
-            try rankings.remove(level.members.name(of: level.allTime.member(of: last.slot)), keeping: work == .clear ? place : nil, &record)
+            try rankings.remove(
+                level.members.name(of: level.allTime.member(of: last.slot)), keeping: work == .clear ? place : nil,
+                &record)
         }
         return work != .undo && level.allTime.count == 0
     }

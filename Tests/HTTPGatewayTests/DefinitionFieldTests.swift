@@ -24,7 +24,7 @@ struct DefinitionFieldTests {
              "builds": {"refused": ["1.0"], "required": true}, "tournament": {"attempts": 3},
              "rewards": [{"name": "gold", "rank": 1}], "hold_claims": "reviews", "groups": [{"dimension": "clan"}],
              "standings": {"points": [3, 1]}, "runs": {"required": true}, "main_ranking": "clans",
-             "rankings_off": ["all-time"]}
+             "rankings_off": ["all-time"], "only_declared_levels": true}
             """
         return try read(Array(text.utf8).withUnsafeBytes { try JSONValue($0) })
     }

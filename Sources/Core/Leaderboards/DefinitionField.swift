@@ -9,6 +9,7 @@ package enum DefinitionField: String, CaseIterable, Sendable {
     case groups, standings, runs
     case mainRanking = "main_ranking"
     case rankingsOff = "rankings_off"
+    case onlyDeclaredLevels = "only_declared_levels"
 
     /// A stored property of a definition.
     package struct Property {
@@ -46,6 +47,7 @@ package enum DefinitionField: String, CaseIterable, Sendable {
         case .runs: [Property(\.contest.runs)]
         case .mainRanking: [Property(\.contest.mainRanking)]
         case .rankingsOff: [Property(\.contest.rankingsOff)]
+        case .onlyDeclaredLevels: [Property(\.contest.allowsOnlyDeclaredLevels)]
         }
     }
 

@@ -12,6 +12,8 @@ package struct Contest: Hashable, Sendable {
     /// Nil if it follows from the other rules.
     package var mainRanking: RankingName?
     package var rankingsOff: RankingsOff = []
+    /// Whether players can only play the levels that are declared or listed.
+    package var allowsOnlyDeclaredLevels = false
 
     package init() {}
 
@@ -29,6 +31,9 @@ package struct Contest: Hashable, Sendable {
         runs?.check(&check)
         mainRanking?.check(&check)
         rankingsOff.check(&check)
+        if allowsOnlyDeclaredLevels, definition.runDimensions.isEmpty {
+            check.fail(DefinitionField.onlyDeclaredLevels.rawValue, "invalid_value", "This leaderboard has no levels.")
+        }
         return check.problems
     }
 }

@@ -97,7 +97,7 @@ extension LeaderboardDefinition {
 
     /// The `LogRevision` that a node needs to read it.
     package var logRevision: Int {
-        let hasClanReward = contest.rewards.contains { $0.clans != nil }
-        return contest.mainRanking != nil || !contest.rankingsOff.isEmpty || hasClanReward ? 4 : 3
+        let hasOptions = contest.mainRanking != nil || !contest.rankingsOff.isEmpty || contest.allowsOnlyDeclaredLevels
+        return hasOptions || contest.rewards.contains { $0.clans != nil } ? 4 : 3
     }
 }

@@ -5,7 +5,7 @@ package import Leaderboards
 //
 //   contest     flag of the tournament, plus twice the claim hold, plus 8 if standings follow the groups,
 //               plus 16 if the rule of runs follows, plus 32 if the main ranking follows,
-//               plus 64 if a byte comes last, whose lowest two bits are the rankings that are off
+//               plus 64 if a byte comes last, which has the rankings that are off, plus 4 for only declared levels
 //   tournament  flag for joining, plus 2 if it closes after its duration
 //   reward      flag of the league, plus 2 if a minimum score follows the prize, plus 4 if a scope comes last,
 //               which ends with u8 0, 1 for the standings, or 2 and the dimension of clans
@@ -15,7 +15,8 @@ extension Contest: ByteCoded {
     package func write(to writer: inout ByteWriter) {
         builds.write(to: &writer)
         var extras: UInt8 = (standings == nil ? 0 : 4) | (runs == nil ? 0 : 8) | (mainRanking == nil ? 0 : 16)
-        if !rankingsOff.isEmpty { extras |= 32 }
+        let options = rankingsOff.rawValue | (allowsOnlyDeclaredLevels ? 4 : 0)
+        if options != 0 { extras |= 32 }
         writer.write(flag: tournament != nil, option: (claimHold?.rawValue ?? 0) | extras)
         tournament?.write(to: &writer)
         rewards.write(to: &writer)
@@ -23,7 +24,7 @@ extension Contest: ByteCoded {
         standings?.write(to: &writer)
         runs?.write(to: &writer)
         mainRanking?.write(to: &writer)
-        if !rankingsOff.isEmpty { writer.write(rankingsOff.rawValue) }
+        if options != 0 { writer.write(options) }
     }
 
     package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
@@ -39,8 +40,9 @@ extension Contest: ByteCoded {
         if option & 8 != 0 { runs = try RunRule(from: &reader) }
         if option & 16 != 0 { mainRanking = try RankingName(from: &reader) }
         guard option & 32 != 0 else { return }
-        rankingsOff = RankingsOff(rawValue: try reader.read())
-        guard 1...3 ~= rankingsOff.rawValue else { throw .invalid("rankings that are off") }
+        let options: UInt8 = try reader.read()
+        guard 1...7 ~= options else { throw .invalid("options") }
+        (rankingsOff, allowsOnlyDeclaredLevels) = (RankingsOff(rawValue: options & 3), options & 4 != 0)
     }
 }
 

@@ -1,6 +1,6 @@
 package import Leaderboards
 
-/// Selects levels of one dimension, in the order of their values' bytes.
+/// Selects levels of one dimension, the declared ones first and otherwise in the order of their values' bytes.
 package struct LevelQuery: Hashable, Sendable, FieldCoded {
     package static let limitMax = 1000
 

@@ -28,6 +28,26 @@ extension LeaderboardService {
         return pages
     }
 
+    package func declaredLevels(of key: LeaderboardKey, by dimensions: [String]) async throws(ServiceError)
+        -> [(name: LevelName, settings: LevelSettings)]
+    {
+        var found: [(name: LevelName, settings: LevelSettings)] = []
+        for dimension in dimensions {
+            var query = LevelQuery(limit: LevelQuery.limitMax)
+            (query.dimension, query.readsRankings) = (dimension, false)
+            repeat {
+                let page = try await answer(LevelsQuestion(key, query)).value
+                for level in page.rows.map(\.level) {
+                    if let settings = level.settings {
+                        found.append((LevelName(dimension: dimension, value: level.value), settings))
+                    }
+                }
+                query.after = page.hasMore ? page.rows.last?.level.value : nil
+            } while query.after != nil
+        }
+        return found
+    }
+
     /// Nil if it was neither declared nor played.
     package func level(
         _ name: LevelName, of key: LeaderboardKey, _ options: ReadOptions = ReadOptions(), seenBy player: [UInt8]? = nil

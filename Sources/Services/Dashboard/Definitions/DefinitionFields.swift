@@ -13,6 +13,8 @@ struct DefinitionFields {
     let now: Timestamp
     /// The time zone of new windows.
     let timeZone: String
+    /// Whether a new leaderboard will get declared levels from its original.
+    var hasDeclaredLevels = false
 
     func bind(_ id: inout String, _ definition: inout LeaderboardDefinition, _ safeguards: inout Safeguards) {
         let isFromScratch = id.isEmpty
@@ -155,6 +157,9 @@ struct DefinitionFields {
             isFixed: exists,
             blanks: [("Add a dimension", (name: "country", isOfRun: false, values: [String]?.none))])
         let introduction = "Each value of a dimension, such as a country, clan or track, has its own ranking."
+        var isClosed = definition.contest.allowsOnlyDeclaredLevels
+        let willBeClosed = form.submitted(fieldName(.onlyDeclaredLevels)).map { $0 == "yes" } ?? isClosed
+        let asksForLevels = willBeClosed && !exists && !hasDeclaredLevels
         form.card("Dimensions", introduction, isOpen: !exists && !rows.isEmpty) {
             keys = form.list(list, &rows) { row, _ in
                 form.locked(if: exists) {
@@ -164,12 +169,23 @@ struct DefinitionFields {
                 if exists, definition.isCohort(row.name) { return }
                 form.wide {
                     form.input(
-                        "values", "Allowed values", &row.values, FieldFormat.dimensionValues.optional,
+                        "values", row.isOfRun ? "Levels" : "Allowed values", &row.values,
+                        FieldFormat.dimensionValues.optional,
                         hint: row.isOfRun
-                            ? "Separate with commas. If you leave this blank, players can invent levels and win on them."
+                            ? "The IDs that your game sends, separated by commas. You can add more later."
                             : "Separate with commas. Leave blank to accept any value.")
                 }
+                if asksForLevels, row.isOfRun, row.values == nil {
+                    form.fail("values", "List your game’s levels, or let players create their own.")
+                }
             }
+            let hasLevels = rows.contains(where: \.isOfRun)
+            form.shown(if: hasLevels) {
+                form.toggle(
+                    fieldName(.onlyDeclaredLevels), "Players can play", &isClosed,
+                    off: "any level, including their own", on: "only your levels")
+            }
+            definition.contest.allowsOnlyDeclaredLevels = isClosed && hasLevels
             return rows.map(\.name)
         }
         definition.dimensions = rows.map(\.name)

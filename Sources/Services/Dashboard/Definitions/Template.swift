@@ -37,6 +37,7 @@ enum Template: String, CaseIterable {
             definition.notations[0] = Notation(format: .milliseconds, unit: nil)
             (definition.dimensions, definition.runDimensions) = (["track"], ["track"])
             definition.contest.standings = StandingsRule(dimension: "track")
+            definition.contest.allowsOnlyDeclaredLevels = true
         case .weeklyLeague:
             var tournament = Tournament(window: Self.window)
             (tournament.cohortSize, tournament.leagues) = (30, Self.leagues)

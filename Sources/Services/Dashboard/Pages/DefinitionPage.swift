@@ -1,4 +1,5 @@
 import AdminUseCases
+import AsyncIO
 import ControlPlane
 import Formats
 import HummingbirdCore
@@ -19,6 +20,8 @@ struct DefinitionPage: DashboardPage {
     /// Why a new leaderboard can't have the submitted ID, although it is well-formed.
     var idProblem: String?
     var safeguards = Safeguards()
+    /// The declared levels of the leaderboard that is copied.
+    var levels: [(name: LevelName, settings: LevelSettings)] = []
 
     /// Precedes the hidden field's value. Nodes of 0.2.0 then refuse the form, instead of ignoring its newer fields.
     private static let sourcePrefix = "~"
@@ -71,7 +74,9 @@ struct DefinitionPage: DashboardPage {
         copy.clockOffsetMilliseconds = 0
         let safeguards = Safeguards(rules: try await context.actions.reviewQueue.rules(of: key))
         return Self(
-            state: context.state, original: copy, originalID: newID, source: ("copy", path), safeguards: safeguards)
+            state: context.state, original: copy, originalID: newID, source: ("copy", path), safeguards: safeguards,
+            levels: try await context.service.declaredLevels(
+                of: key, by: copy.dimensions.filter(copy.runDimensions.contains)))
     }
 
     private static func definition(of key: LeaderboardKey, _ context: RequestContext) async throws
@@ -95,7 +100,8 @@ struct DefinitionPage: DashboardPage {
     private func draft(_ binder: FormBinder) -> Draft {
         var (id, definition, safeguards) = (originalID, original, safeguards)
         let fields = DefinitionFields(
-            form: binder, exists: exists, now: original.time(at: now), timeZone: project.settings.zone.id)
+            form: binder, exists: exists, now: original.time(at: now), timeZone: project.settings.zone.id,
+            hasDeclaredLevels: !levels.isEmpty)
         let html = binder.capture { binder.locked(if: !mayChange) { fields.bind(&id, &definition, &safeguards) } }
         if let idProblem { binder.fail("id", idProblem) }
         return Draft(
@@ -233,6 +239,7 @@ struct DefinitionPage: DashboardPage {
         let saved = "\(context.home)/leaderboards/\(Form.encoded(draft.id))/definition?done=save"
         guard page.exists else {
             let next = try await NewLeaderboardPage.create(draft.id, draft.definition, rules: draft.rules, context)
+            try await page.copyLevels(to: draft, context)
             return .redirect(to: draft.definition.warnings().isEmpty ? next : saved)
         }
         do {
@@ -245,5 +252,17 @@ struct DefinitionPage: DashboardPage {
             )
         }
         return .redirect(to: saved)
+    }
+
+    private func copyLevels(to draft: Draft, _ context: RequestContext) async throws {
+        let wanted = levels.filter { draft.definition.runDimensions.contains($0.name.dimension ?? "") }
+        do {
+            _ = try await wanted.concurrentMap { name, settings in
+                try await context.actions.setLevel(name, to: settings, in: draft.id, by: context.principal).position
+            }
+        } catch {
+            let cause = AdminProblem(explaining: error)
+            throw AdminProblem(cause.code, "The leaderboard was created without some of its levels. \(cause.detail)")
+        }
     }
 }

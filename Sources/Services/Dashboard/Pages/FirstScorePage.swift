@@ -12,6 +12,8 @@ struct FirstScorePage: DashboardPage {
     let state: PageState
     let board: LeaderboardDescription
     let rules: [ReviewRule]
+    /// The first playable one of each dimension.
+    let levels: [String: String]
     /// The IDs of the leaderboards to choose from.
     let choices: [String]
     let key: Key
@@ -42,8 +44,14 @@ struct FirstScorePage: DashboardPage {
         guard let board = usable.first else { return NewLeaderboardPage(state: context.state, isFirst: true) }
         // They only tune the sample score, so the page works without them.
         let rules = try? await context.actions.reviewQueue.rules(of: board.key)
+        var levels: [String: String] = [:]
+        for page in try await context.service.levelMenu(of: board, including: BoardSelector(), prefix: nil, seenBy: [])
+        {
+            levels[page.dimension] = page.rows.first { !$0.level.isRetired }?.level.value
+        }
         return Self(
-            state: context.state, board: board, rules: rules ?? [], choices: usable.map(\.key.id).sorted(),
+            state: context.state, board: board, rules: rules ?? [], levels: levels,
+            choices: usable.map(\.key.id).sorted(),
             key: try await key(for: board.key.id, context), isWaiting: isWaiting)
     }
 
@@ -64,7 +72,7 @@ struct FirstScorePage: DashboardPage {
 
     private var examples: [Snippets.Example] {
         func snippets(_ key: String) -> Snippets {
-            Snippets(board, rules: rules, url: state.publicURL, key: key)
+            Snippets(board, rules: rules, levels: levels, url: state.publicURL, key: key)
         }
         return switch key {
         case .publishable(let text): snippets(text).forDevices

@@ -18,7 +18,12 @@ struct Snippets {
     private let needsBuild: Bool
 
     /// Precondition: the leaderboard has a valid id, which needs no quoting.
-    init(_ leaderboard: LeaderboardDescription, rules: [ReviewRule], url: String, key: String) {
+    ///
+    /// - Parameter levels: one that exists, for each dimension that has any
+    init(
+        _ leaderboard: LeaderboardDescription, rules: [ReviewRule], levels: [String: String] = [:], url: String,
+        key: String
+    ) {
         let definition = leaderboard.definition
         (self.url, project, board) = (url, leaderboard.key.project, leaderboard.key.id)
         self.key = "<mark>\(key)</mark>"
@@ -27,7 +32,7 @@ struct Snippets {
             Words.plain(definition.sampleValue(column: $0, best: $0 == 0 ? best : nil))
         }
         dimensions = definition.dimensions.filter { !definition.isCohort($0) }.map {
-            ($0, definition.allowedValues[$0]?.first ?? "example")
+            ($0, levels[$0] ?? definition.allowedValues[$0]?.first ?? "example")
         }
         needsJoining = definition.contest.tournament?.needsJoining == true
         needsBuild = definition.contest.builds.isRequired

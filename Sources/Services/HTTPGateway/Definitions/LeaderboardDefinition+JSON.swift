@@ -28,6 +28,7 @@ extension LeaderboardDefinition {
         case .groups: contest.groups.isEmpty ? nil : .array(contest.groups.map(\.json))
         case .standings: contest.standings?.json
         case .runs: contest.runs?.json
+        case .onlyDeclaredLevels: contest.allowsOnlyDeclaredLevels ? .boolean(true) : nil
         case .mainRanking: contest.mainRanking.map { JSONValue.string($0.text) }
         case .rankingsOff: contest.rankingsOff.isEmpty ? nil : .array(contest.rankingsOff.names.map(JSONValue.string))
         }

@@ -104,6 +104,7 @@ extension ObjectReader {
             definition.contest.standings = object(name) { $0.standings(across: levels) }
         case .runs:
             definition.contest.runs = object(name) { $0.runs(in: window) }
+        case .onlyDeclaredLevels: definition.contest.allowsOnlyDeclaredLevels = flag(name)
         case .mainRanking: definition.contest.mainRanking = ranking(name)
         case .rankingsOff:
             let listed = list(name, countMax: RankingsOff.words.count) ?? []
@@ -222,7 +223,7 @@ extension ObjectReader {
         findings.add(field(name), code: code.rawValue, message)
     }
 
-    private func refuse<Value>(_ name: String, _ code: ProblemCode, _ message: String) -> Value? {
+    func refuse<Value>(_ name: String, _ code: ProblemCode, _ message: String) -> Value? {
         problem(name, code, message)
         return nil
     }

@@ -9,18 +9,21 @@ final class LevelIndex {
         let value: [UInt8]
         /// Nil until it is read, and after its notes have changed.
         var described: Level?
-        var isOfficial: Bool?
+        /// Whether it is declared, or among the dimension's values.
+        let isOfficial: Bool
         /// May be that of a deleted level, since a shard never reuses a number.
         var levelNumber: UInt32?
         /// The last record holder that was read. Pages share its memory.
         var holder: [UInt8] = []
 
-        init(_ value: [UInt8]) { self.value = value }
+        init(_ value: [UInt8], isOfficial: Bool) { (self.value, self.isOfficial) = (value, isOfficial) }
     }
 
     let dimension: Int
     fileprivate let form: LeaderboardForm
     private(set) var rows: [Row]
+    /// Those of `rows` that are official.
+    private var officialRows: [Row]
     /// Of the dimension's `ValueDictionary`, as last seen.
     private var valueCount: Int
     private var usedCount: Int
@@ -31,42 +34,70 @@ final class LevelIndex {
         let names = whole.members.valueNames(dimension: dimension)
         (valueCount, usedCount) = (names.count, whole.members.usedValueCount(dimension: dimension))
         gaps = names.indices.filter { names[$0].isEmpty }
-        var values = Set(names + whole.listedValues(of: dimension))
+        var official = Set(whole.listedValues(of: dimension))
         whole.members.notes.forEachNote(withPrefix: Note.levels + [UInt8(dimension)]) { key, stored in
             // The first byte tells whether there are settings.
-            if stored.first == 1 { values.insert(LevelID(note: key).value) }
+            if stored.first == 1 { official.insert(LevelID(note: key).value) }
         }
-        values.remove([])
-        rows = values.sorted { $0.lexicographicallyPrecedes($1) }.map(Row.init)
+        let values = official.union(names).subtracting([[]])
+        rows = values.sorted { $0.lexicographicallyPrecedes($1) }.map { Row($0, isOfficial: official.contains($0)) }
+        officialRows = rows.filter(\.isOfficial)
     }
 
     var memoryBytes: Int { rows.count * 256 }
 
-    /// The number of rows before a value.
-    func place(of value: [UInt8]) -> Int { rows.partitioningIndex { !$0.value.lexicographicallyPrecedes(value) } }
+    func contains(_ value: [UInt8]) -> Bool { rows.row(value) != nil }
 
-    func contains(_ value: [UInt8]) -> Bool { rows[place(of: value)...].first?.value == value }
+    func count(withPrefix prefix: [UInt8]) -> Int { rows.matching(prefix, from: prefix).count }
 
-    func places(withPrefix prefix: [UInt8]) -> Range<Int> {
-        // UTF-8 has no byte 0xFF.
-        prefix.isEmpty ? rows.indices : place(of: prefix)..<place(of: prefix + [0xFF])
+    /// The level that equals the prefix, then the official ones and then the rest, so that made-up ones can't bury any.
+    ///
+    /// - Parameter last: the value of the last row of the page before
+    func rows(withPrefix prefix: [UInt8], after last: [UInt8]?) -> some Sequence<Row> {
+        let (first, next) = (prefix + [0], (last ?? prefix) + [0])
+        let isInRest = last.map { $0 != prefix && officialRows.row($0) == nil } ?? false
+        let exact = last == nil ? rows.row(prefix).map { [$0][...] } : nil
+        let parts: [(rows: ArraySlice<Row>, isRest: Bool)] = [
+            (exact ?? [], false), (isInRest ? [] : officialRows.matching(prefix, from: next), false),
+            (officialRows.count == rows.count ? [] : rows.matching(prefix, from: isInRest ? next : first), true),
+        ]
+        return parts.lazy.flatMap { part in part.rows.lazy.filter { !(part.isRest && $0.isOfficial) } }
     }
 
-    fileprivate func set(_ value: [UInt8], isListed: Bool) {
-        let start = place(of: value)
-        let end = rows[start...].first?.value == value ? start + 1 : start
-        rows.replaceSubrange(start..<end, with: isListed ? [Row(value)] : [])
+    fileprivate func set(_ value: [UInt8], isListed: Bool, isOfficial: Bool) {
+        let row = isListed ? Row(value, isOfficial: isOfficial) : nil
+        rows.set(row, for: value)
+        officialRows.set(isOfficial ? row : nil, for: value)
     }
 
     /// Adds the values that runs have brought. Freeing one discards the index.
     fileprivate func addNewValues(of members: Members) {
         guard members.usedValueCount(dimension: dimension) != usedCount else { return }
         let names = members.valueNames(dimension: dimension)
-        for index in gaps + Array(valueCount..<names.count) where !names[index].isEmpty {
-            set(names[index], isListed: true)
+        for index in gaps + Array(valueCount..<names.count) where !names[index].isEmpty && !contains(names[index]) {
+            set(names[index], isListed: true, isOfficial: false)
         }
         gaps.removeAll { !names[$0].isEmpty }
         (valueCount, usedCount) = (names.count, members.usedValueCount(dimension: dimension))
+    }
+}
+
+// Sorted by the bytes of their values.
+extension [LevelIndex.Row] {
+    private func place(of value: [UInt8]) -> Int { partitioningIndex { !$0.value.lexicographicallyPrecedes(value) } }
+
+    fileprivate func row(_ value: [UInt8]) -> Element? {
+        self[place(of: value)...].first.flatMap { $0.value == value ? $0 : nil }
+    }
+
+    fileprivate func matching(_ prefix: [UInt8], from start: [UInt8]) -> ArraySlice<Element> {
+        // UTF-8 has no byte 0xFF.
+        self[(place(of: start)..<count).clamped(to: place(of: prefix)..<place(of: prefix + [0xFF]))]
+    }
+
+    fileprivate mutating func set(_ new: Element?, for value: [UInt8]) {
+        let start = place(of: value)
+        replaceSubrange(start..<(row(value) == nil ? start : start + 1), with: new.map { [$0] } ?? [])
     }
 }
 
@@ -89,10 +120,9 @@ extension Leaderboard {
         members.states.levelVersion &+= 1
         let id = LevelID(note: key)
         for index in members.states.levelIndexes where index.dimension == id.dimension {
-            let isListed =
-                members.number(of: id.value, dimension: id.dimension) != nil
-                || isDeclared(id.value, dimension: id.dimension) || listedValues(of: id.dimension).contains(id.value)
-            index.set(id.value, isListed: isListed)
+            let isOfficial = isOfficial(id.value, dimension: id.dimension)
+            let isPlayed = members.number(of: id.value, dimension: id.dimension) != nil
+            index.set(id.value, isListed: isOfficial || isPlayed, isOfficial: isOfficial)
         }
     }
 

@@ -103,7 +103,9 @@ extension Leaderboard {
     /// The clears of all levels, and the removals of one player from them.
     func clears(affecting user: [UInt8]) -> [StoredLevel.Clear] {
         members.notes.values(withPrefix: Note.levels).flatMap { (Note.value(validated: $0) as StoredLevel).clears }
-            + members.notes.values(withPrefix: Note.levelRemovals(of: user)).flatMap { Note.value(validated: $0) as [StoredLevel.Clear] }
+            + members.notes.values(withPrefix: Note.levelRemovals(of: user)).flatMap {
+                Note.value(validated: $0) as [StoredLevel.Clear]
+            }
     }
 
     /// The same for one level, the latest last.
@@ -111,7 +113,9 @@ extension Leaderboard {
         guard hasNotes, let index = form.dimension(named: level.name.utf8) else { return [] }
         let id = LevelID(dimension: index, value: Array(level.value.utf8))
         let all = storedLevel(id)?.clears ?? []
-        guard hasLevelRemovals, let own: [StoredLevel.Clear] = members.notes.decoded(id.removalNote(of: user)) else { return all }
+        guard hasLevelRemovals, let own: [StoredLevel.Clear] = members.notes.decoded(id.removalNote(of: user)) else {
+            return all
+        }
         return (all + own).sorted { $0.arrivedBy < $1.arrivedBy }
     }
 
@@ -138,6 +142,26 @@ extension Leaderboard {
             notes.append((Array(key), level.encoded))
         }
         return notes
+    }
+
+    /// Whether a level is declared, or among its dimension's values.
+    func isOfficial(_ value: some Collection<UInt8>, dimension: Int) -> Bool {
+        let hasList = form.definition.allowedValues[form.definition.dimensions[dimension]] != nil
+        return hasList && form.allows(value, dimension: dimension) || isDeclared(value, dimension: dimension)
+    }
+
+    /// Throws if a player mustn't create or play one of a run's levels.
+    @inline(never)
+    func checkLevelsForPlayers(_ attributes: UnsafeRawBufferPointer) throws(Refusal) {
+        guard form.definition.contest.allowsOnlyDeclaredLevels else { return }
+        var isAllowed = true
+        _ = forEachAttribute(in: attributes) { name, value in
+            guard let index = form.dimension(named: name), !form.playerDimensions.contains(index), !value.isEmpty else {
+                return
+            }
+            if !isOfficial(value, dimension: index) { isAllowed = false }
+        }
+        if !isAllowed { throw .objection(.undeclaredLevel) }
     }
 
     /// Throws if a score names an unknown dimension, or a value that is neither allowed nor a declared level.

@@ -63,7 +63,7 @@ private struct LevelReading {
     let whole: Leaderboard
     let now: Timestamp
     let dimension: Int
-    private(set) var rows: ArraySlice<LevelIndex.Row> = []
+    private(set) var rows: [LevelIndex.Row] = []
     private(set) var total = 0
     private(set) var hasMore = false
     /// The pieces to load before it is known which levels a player sees.
@@ -90,26 +90,20 @@ private struct LevelReading {
             (season, isLive, liveSeason) = (nil, true, nil)
         }
         let index = whole.levelIndex(of: dimension)
-        let matches = index.places(withPrefix: Array(query.prefix.utf8))
-        let start = query.after.map { index.place(of: Array($0.utf8) + [0]) } ?? 0
-        let rest = index.rows[(start..<index.rows.count).clamped(to: matches)]
-        total = matches.count
-        if let player = query.player, whole.members.unseenCount > 0 {
-            take(query.limit, from: rest, seenBy: player)
-        } else {
-            (rows, hasMore) = (rest.prefix(query.limit), rest.count > query.limit)
-        }
+        total = index.count(withPrefix: Array(query.prefix.utf8))
+        rows.reserveCapacity(min(query.limit, total))
+        let rest = index.rows(withPrefix: Array(query.prefix.utf8), after: query.after.map { Array($0.utf8) })
+        take(query.limit, from: rest, seenBy: whole.members.unseenCount > 0 ? query.player : nil)
     }
 
-    /// Skips the levels that only hidden or erased players have played, since they may have invented them.
-    private mutating func take(_ limit: Int, from rest: ArraySlice<LevelIndex.Row>, seenBy player: [UInt8]) {
+    /// For a player, skips the levels that only hidden or erased players have played, since they may have invented them.
+    private mutating func take(_ limit: Int, from rest: some Sequence<LevelIndex.Row>, seenBy player: [UInt8]?) {
         // A level with more entries has a visible player.
         let entryCountMax = whole.members.unseenCount * (1 + whole.seasons.count)
         var skippedCount = 0
-        rows.reserveCapacity(min(limit, rest.count))
         for row in rest {
-            switch isOfficial(row) ? nil : residency(of: row) {
-            case .resident(let level)? where level.showsNobody(to: player):
+            switch player == nil || row.isOfficial ? nil : residency(of: row) {
+            case .resident(let level)? where level.showsNobody(to: player ?? []):
                 skippedCount += 1
                 continue
             case .stored(let stored)? where stored.size.entries <= entryCountMax:
@@ -123,16 +117,6 @@ private struct LevelReading {
             rows.append(row)
         }
         total -= skippedCount
-    }
-
-    /// Whether it is declared, or among the dimension's values.
-    private func isOfficial(_ row: LevelIndex.Row) -> Bool {
-        if row.isOfficial == nil {
-            let hasList = whole.form.definition.allowedValues[dimensionName] != nil
-            let isInList = hasList && row.value.withUnsafeBytes { whole.form.allows($0, dimension: dimension) }
-            row.isOfficial = isInList || whole.isDeclared(row.value, dimension: dimension)
-        }
-        return row.isOfficial == true
     }
 
     var dimensionName: String { whole.form.definition.dimensions[dimension] }

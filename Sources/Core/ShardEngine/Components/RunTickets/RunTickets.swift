@@ -118,6 +118,7 @@ package struct RunTickets {
         -> [LevelKey]
     {
         try whole.check(attributes: attributes)
+        try whole.checkLevelsForPlayers(attributes)
         let levels = whole.levels(of: attributes)
         for level in levels where whole.storedLevel(level.value, of: level.dimension)?.settings?.isRetired == true {
             throw .objection(.levelRetired)

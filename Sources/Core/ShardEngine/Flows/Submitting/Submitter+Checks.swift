@@ -5,7 +5,7 @@ import ShardModel
 extension Submitter {
     @inline(__always)
     func checkDimensions(
-        of operation: SubmissionOperation, in leaderboard: Leaderboard, _ passage: Passage,
+        of operation: SubmissionOperation, in leaderboard: Leaderboard, from origin: Origin, _ passage: Passage,
         _ record: inout RecordBuilder
     ) throws(Refusal) {
         if leaderboard.form.rankingsOff.contains(.scores), passage.isChecked {
@@ -14,6 +14,7 @@ extension Submitter {
         if operation.attributes.isEmpty { return }
         try leaderboard.check(attributes: operation.attributes, allowingUnlisted: !passage.isChecked)
         guard leaderboard.form.hasLevels, passage.isChecked else { return }
+        if origin.offlineSecondsMax != nil { try leaderboard.checkLevelsForPlayers(operation.attributes) }
         try shard.levels.admit(operation, to: leaderboard, at: record.time)
         shard.dimensionValues.makeRoom(for: operation.attributes, in: leaderboard, into: &record)
     }

@@ -58,7 +58,7 @@ package struct Submitter {
         }
         let now = leaderboard.time(at: record.time)
         var operation = try resolve(submission, in: bytes, for: leaderboard, from: origin, passage, now: now)
-        try checkDimensions(of: operation, in: leaderboard, passage, &record)
+        try checkDimensions(of: operation, in: leaderboard, from: origin, passage, &record)
         try checkIsNew(&operation, key: key, isDated: submission.at != nil, in: leaderboard, passage)
 
         let text = bytes[submission.ticket]

@@ -9,6 +9,8 @@ struct BoardFile {
         var definition: JSONValue
         /// Nil to leave the review rules as they are.
         var rules: [ReviewRule]?
+        /// Other levels stay as they are.
+        var levels: [DeclaredLevel] = []
     }
 
     var boards: [Board]
@@ -34,12 +36,19 @@ struct BoardFile {
                 throw Failure(.usage, "\(source) has the leaderboard \(Output.printable(id)) twice.")
             }
             let rules = try element["rules"].map { try [ReviewRule]($0, at: "\(source): leaderboards[\(index)].rules") }
-            let definition = rules == nil ? element : element.setting("rules", to: nil)
-            boards.append(Board(id: id, definition: definition, rules: rules))
+            let levels = try element["levels"].map {
+                try DeclaredLevel.list($0, at: "\(source): leaderboards[\(index)].levels")
+            }
+            let definition = element.without(["rules", "levels"])
+            boards.append(Board(id: id, definition: definition, rules: rules, levels: levels ?? []))
         }
     }
 
     var json: JSONValue {
-        ["leaderboards": .array(boards.map { $0.definition.setting("rules", to: $0.rules?.document) })]
+        let elements = boards.map { board in
+            board.definition.setting("levels", to: board.levels.isEmpty ? nil : .array(board.levels.map(\.json)))
+                .setting("rules", to: board.rules?.document)
+        }
+        return ["leaderboards": .array(elements)]
     }
 }

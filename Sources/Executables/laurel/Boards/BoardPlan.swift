@@ -12,15 +12,44 @@ struct BoardPlan {
         /// Nil unless the review rules change.
         var rules: (old: [ReviewRule], new: [ReviewRule])?
 
+        /// Those that change, with their present settings.
+        var levels: [(old: JSONValue?, new: DeclaredLevel)] = []
+
         var lines: [BoardDifference.Line] {
-            guard let rules, let difference else { return difference?.lines ?? [] }
-            let text = "rules: \(rules.old.document) → \(rules.new.document)"
-            return difference.lines + [BoardDifference.Line(text: text, isPossible: true)]
+            guard let difference else { return [] }
+            var texts = levels.map { old, new in "level \(new.value): \(old.map { "\($0) → \(new.settings)" } ?? "new")"
+            }
+            if let rules { texts.append("rules: \(rules.old.document) → \(rules.new.document)") }
+            return difference.lines + texts.map { BoardDifference.Line(text: $0, isPossible: true) }
         }
 
         var changesDefinition: Bool { difference?.lines.isEmpty == false }
         var movesEvent: Bool { difference?.movesEvent ?? false }
-        var consequences: [String] { difference?.consequences ?? [] }
+        var consequences: [String] {
+            let retires = levels.contains { $0.old?["retired"] != $0.new.settings["retired"] && $0.old != nil }
+            let standings =
+                retires && definition["standings"] != nil ? ["This changes the standings of running seasons."] : []
+            return (difference?.consequences ?? []) + standings
+        }
+
+        mutating func plan(_ wanted: [DeclaredLevel], _ client: AdminClient) async throws {
+            if wanted.isEmpty { return }
+            let dimensions = definition.levelDimensions
+            var present: [[String?]: JSONValue] = [:]
+            if let current {
+                for level in try await DeclaredLevel.all(of: id, with: current, client) {
+                    present[[level.dimension ?? dimensions.first, level.value]] = level.settings
+                }
+            }
+            for level in wanted {
+                guard let dimension = level.dimension ?? dimensions.first, dimensions.contains(dimension) else {
+                    throw Failure(
+                        .usage, "The level \(Output.printable(level.value)) needs a dimension with \"of\":\"run\".")
+                }
+                let old = present[[dimension, level.value]]
+                if old != level.settings { levels.append((old, level)) }
+            }
+        }
 
         private var difference: BoardDifference? {
             current.map { BoardDifference(from: $0.definition, to: definition) }
@@ -48,6 +77,7 @@ struct BoardPlan {
                     if step.current != nil { old = try await client.reviewRules(of: board.id) }
                     if Set(old) != Set(new) { step.rules = (old, new) }
                 }
+                try await step.plan(board.levels, client)
                 if step.current == nil || !step.lines.isEmpty { steps.append(step) }
             } catch let failure as Failure {
                 throw Failure(failure.code, "\(Output.printable(board.id)): \(failure.description)")
@@ -84,6 +114,7 @@ struct BoardPlan {
                         .patch, "leaderboards/\(escaped(step.id))", body: patch, version: current[number: "version"],
                         expecting: "version")
                 }
+                for level in step.levels { try await level.new.declare(in: step.id, client) }
                 if let rules = step.rules { try await client.setReviewRules(rules.new, of: step.id) }
             } catch let failure as Failure {
                 throw Failure(failure.code, "\(Output.printable(step.id)): \(failure.description)")
@@ -115,9 +146,12 @@ extension AdminClient {
         return all[list: "leaderboards"].filter { $0[number: "version"] != 0 }
     }
 
-    /// All definitions, with review rules where there are any.
+    /// All definitions, with levels and review rules where there are any.
     func boardFile() async throws -> BoardFile {
         var file = BoardFile(try await boards().map { .init(id: $0[cell: "id"], definition: $0.definition) })
+        for (index, board) in file.boards.enumerated() {
+            file.boards[index].levels = try await DeclaredLevel.all(of: board.id, with: board.definition, self)
+        }
         do {
             for index in file.boards.indices {
                 let rules = try await reviewRules(of: file.boards[index].id)

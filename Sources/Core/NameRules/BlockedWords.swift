@@ -21,13 +21,16 @@ package struct BlockedWords: Sendable {
         return isBlank ? "A blocked word needs a letter, digit or emoji." : nil
     }
 
-    package func blocks(_ name: Nickname) -> Bool {
+    package func blocks(_ name: Nickname) -> Bool { blocks(text: name.text) }
+
+    /// For a name that needn't be a valid one for a player, such as a level's.
+    package func blocks(text: String) -> Bool {
         guard !patterns.isEmpty else { return false }
-        let plain = Nickname.plainForm(of: name.text)
+        let plain = Nickname.plainForm(of: text)
         // Neither a skin tone nor a joiner hides a blocked emoji.
         let unjoined = String(
             scalars: plain.unicodeScalars.filter { $0 != "\u{200D}" && !$0.properties.isEmojiModifier })
-        let readings = Set(Set([name.text, plain, plain.withoutAccents, unjoined]).flatMap(Self.readings)).map(
+        let readings = Set(Set([text, plain, plain.withoutAccents, unjoined]).flatMap(Self.readings)).map(
             Self.phrase)
         return readings.contains { reading in
             patterns.contains { pattern in reading.indices.contains { reading[$0...].starts(with: pattern) } }

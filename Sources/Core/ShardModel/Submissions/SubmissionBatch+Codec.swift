@@ -87,6 +87,19 @@ extension SubmissionBatch {
             && (submission.terms.isEmpty || (try? SubmissionTerms.decode(Array(text(submission.terms)))) != nil)
     }
 
+    /// The dimension values of a well-formed submission.
+    package func dimensions(of submission: Submission) -> [FeedEvent.Dimension] {
+        var rest = text(submission.attributes)
+        func next() -> String? {
+            guard let count = rest.popFirst().map(Int.init) else { return nil }
+            defer { rest = rest.dropFirst(count) }
+            return String(decoding: rest.prefix(count), as: UTF8.self)
+        }
+        var found: [FeedEvent.Dimension] = []
+        while let name = next(), let value = next() { found.append(.init(name: name, value: value)) }
+        return found
+    }
+
     /// Some of the submissions, with only their own texts.
     package func picking(_ indices: [Int]) -> SubmissionBatch {
         var part = SubmissionBatch()

@@ -9,6 +9,7 @@ package struct NamePolicy: Sendable {
 
     package var isUnique: Bool { settings.isUnique }
     package var isFromMetadata: Bool { settings.isFromMetadata }
+    package var hasBlockedWords: Bool { !settings.blockedWords.isEmpty }
 
     /// Compiled on first use, and again only when the list changes.
     package var blockedWords: BlockedWords {

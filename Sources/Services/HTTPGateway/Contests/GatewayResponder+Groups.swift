@@ -49,6 +49,7 @@ extension GatewayResponder {
 
     func setGroup(_ group: [UInt8], _ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
         let membership = GroupMembership(user: try player(inquiry, match), dimension: query[.by], group: group)
+        try await checkClan(of: membership, in: inquiry.key(match), by: inquiry.caller)
         _ = try await service.apply(
             MembershipRequest(inquiry.key(match), membership), accountGeneration: inquiry.caller.accountGeneration,
             sender: inquiry.caller.sender(at: inquiry.context.client))

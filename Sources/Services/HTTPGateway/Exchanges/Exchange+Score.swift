@@ -66,7 +66,17 @@ extension Exchange {
 
     func takesScore(of caller: Caller) -> Bool {
         if caller.areScoresRationed { return false }
+        if score.isList || !score.batch.submissions[0].attributes.isEmpty, mayHaveBlockedValues(of: caller) {
+            return false
+        }
         return !caller.mustSign || request[.idempotencyKey] != nil
+    }
+
+    @inline(never)
+    private func mayHaveBlockedValues(of caller: Caller) -> Bool {
+        guard gateway.checksValues(of: caller) else { return false }
+        return score.isList
+            || !gateway.suspectValues(of: score.batch.submissions[0], in: score.batch, by: caller).isEmpty
     }
 
     func submit(for caller: Caller) throws {

@@ -26,6 +26,7 @@ extension GatewayResponder {
         start = batch.submissions[0]
         if let denial = caller.denial(of: start, in: batch) { throw Problem(denial) }
         if let problem = CallerFilter(gatekeeper, caller)?.problem(with: start, in: batch) { throw problem }
+        if let problem = try await problem(withValuesOf: start, in: batch, by: caller) { throw problem }
         let request = StartRunRequest(
             key, user: Array(batch.text(start.user)), attributes: Array(batch.text(start.attributes)))
         let ticket = try await service.apply(request).value

@@ -65,6 +65,7 @@ extension GatewayResponder {
         try await resolveUsers(of: &updates.batch, for: inquiry.caller)
         updates.batch.network = inquiry.caller.network(of: inquiry.context.client)
         try updates.restrict(to: inquiry.caller, CallerFilter(gatekeeper, inquiry.caller))
+        try await refuseBlockedValues(in: &updates, by: inquiry.caller)
         return updates
     }
 

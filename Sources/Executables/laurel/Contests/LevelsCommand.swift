@@ -24,13 +24,15 @@ struct LevelsCommand: AsyncParsableCommand {
         @OptionGroup var board: BoardOptions
         @OptionGroup var kind: Kind
         @Option(help: "Add this player's rank and score.") var user: String?
+        @Option(help: "Add a second player's, to compare them.") var rival: String?
         @Option(help: "Default: the all-time ranking.") var window: String?
         @Option(help: "Of the window, such as 2026-W47 or previous. Default: the current one.") var season: String?
         @Option(help: "Only levels whose values begin with this.") var prefix: String?
 
         func run() async throws {
             let query: [(String, String?)] = [
-                ("by", kind.by), ("user", user), ("window", window), ("season", season), ("prefix", prefix),
+                ("by", kind.by), ("user", user), ("rival", rival), ("window", window), ("season", season),
+                ("prefix", prefix),
                 ("limit", "1000"),
             ]
             var page = try await board.ask(.get, "levels", query)
@@ -45,6 +47,12 @@ struct LevelsCommand: AsyncParsableCommand {
             ]
             if user != nil {
                 columns += [Column("rank") { $0["me"]?["rank"] }, Column("score") { Self.score(of: $0["me"]) }]
+            }
+            if rival != nil {
+                columns += [
+                    Column("rival_rank") { $0["rival"]?["rank"] },
+                    Column("rival_score") { Self.score(of: $0["rival"]) },
+                ]
             }
             try board.show(["levels": .array(levels)], text: Table(columns, levels).text)
         }
@@ -120,12 +128,14 @@ struct LevelsCommand: AsyncParsableCommand {
 
         func run() async throws {
             let dimension = try await target.board.ask(.get, "levels", target.query + [("limit", "1")])[cell: "by"]
-            _ = try await target.board.ask(.delete, "entries/\(escaped(user))", [("ranking", "\(dimension):\(target.level)")])
+            _ = try await target.board.ask(
+                .delete, "entries/\(escaped(user))", [("ranking", "\(dimension):\(target.level)")])
         }
     }
 
     struct Purge: AsyncParsableCommand {
-        static let configuration = CommandConfiguration(abstract: "Delete a level with all its scores, even in closed seasons.")
+        static let configuration = CommandConfiguration(
+            abstract: "Delete a level with all its scores, even in closed seasons.")
         @OptionGroup var target: Target
         @OptionGroup var confirmation: Confirmation
 

@@ -14,7 +14,8 @@ extension GatewayResponder {
         Route(
             .get, "/v1/leaderboards/{id}/levels", scope: .read,
             query: [
-                .by, .user, .window, .season, .prefix, .limit, .cursor, .metadata, .relaxed, .ageMax, .ageMaxOnError,
+                .by, .user, .rival, .window, .season, .prefix, .limit, .cursor, .metadata, .relaxed, .ageMax,
+                .ageMaxOnError,
             ],
             playerView: .chosenByHandler
         ) { try await $0.levels($1, $2, $3) },
@@ -28,7 +29,8 @@ extension GatewayResponder {
             try await $0.clearLevel($1, $2, $3)
         },
         Route(.post, "/v1/leaderboards/{id}/levels/{level}/undo-clear", scope: .admin, query: [.by]) {
-            $0.answer(stepsOf: try await $0.actions.undoClear(of: $2.level($3), in: $2.leaderboardID(), by: $1.principal))
+            $0.answer(
+                stepsOf: try await $0.actions.undoClear(of: $2.level($3), in: $2.leaderboardID(), by: $1.principal))
         },
     ]
 
@@ -46,18 +48,41 @@ extension GatewayResponder {
         var found = try await service.answer(LevelsQuestion(key, wanted, options))
         found.value.records = await nameDirectory.named(exchange(&found.value.records, with: []), in: key.project)
         let (page, hasUser) = (found.value, wanted.user != nil)
+        let rival = try await entries(ofRivalIn: query, like: wanted, season: page.season, key, inquiry)
         let last = page.hasMore ? page.rows.last?.level.value : nil
         var writer = JSONWriter(capacity: 384 * page.rows.count + 512)
         writer.object {
             $0.member("by", page.dimension)
             $0.name("levels")
-            $0.array(page.rows.indices) { $0.level(at: $1, of: page, hasUser: hasUser, options) }
+            $0.array(page.rows.indices) { $0.level(at: $1, of: page, hasUser: hasUser, rival: rival, options) }
             $0.member("total", page.total)
             $0.seasonMembers(page.season, page.nextReset, isOver: isOver(page))
             $0.member("next", last.map { Cursor(.after($0), season: page.season).encoded(for: list()) })
             $0.positionMembers(found, options)
         }
         return answer(writer, headers: options.headers(of: found))
+    }
+
+    /// By the bytes of the level's value. Nil unless the query names a rival.
+    private func entries(
+        ofRivalIn query: Query, like own: LevelQuery, season: String?, _ key: LeaderboardKey, _ inquiry: Inquiry
+    )
+        async throws -> [[UInt8]: Entry]?
+    {
+        guard let text = query[.rival] else { return nil }
+        guard let named = UserName.decoded(Array(text.utf8)) else {
+            throw Problem(.invalidName, at: "rival", UserName.unreadable)
+        }
+        let options = try query.readOptions()
+        var wanted = own
+        wanted.user = try await PlayerLinks(service.forPlay, project: key.project).player(
+            named, on: key.id, reading: options)
+        // With the same viewer, both players' ranks count the same entries, and a hidden rival has none.
+        (wanted.player, wanted.season) = (own.player ?? own.user ?? [], season)
+        let page = try await service.answer(LevelsQuestion(key, wanted, options)).value
+        let entries = await nameDirectory.named(page.ownEntries, in: key.project)
+        let pairs = page.rows.compactMap { row in row.own.map { (Array(row.level.value.utf8), entries[$0]) } }
+        return Dictionary(pairs) { first, _ in first }
     }
 
     private func setLevel(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
@@ -128,12 +153,22 @@ extension JSONWriter {
         }
     }
 
-    fileprivate mutating func level(at index: Int, of page: LevelPage, hasUser: Bool, _ options: ReadOptions) {
+    fileprivate mutating func level(
+        at index: Int, of page: LevelPage, hasUser: Bool, rival: [[UInt8]: Entry]?, _ options: ReadOptions
+    ) {
         object {
             $0.members(of: page.rows[index].level)
             $0.member("players", page.rows[index].playerCount)
             $0.name("record")
             if let record = page.rows[index].record { $0.entry(page.records[record], options) } else { $0.null() }
+            if let rival {
+                $0.name("rival")
+                if let entry = rival[Array(page.rows[index].level.value.utf8)] {
+                    $0.entry(entry, options)
+                } else {
+                    $0.null()
+                }
+            }
             guard hasUser else { return }
             $0.name("me")
             if let own = page.rows[index].own { $0.entry(page.ownEntries[own], options) } else { $0.null() }

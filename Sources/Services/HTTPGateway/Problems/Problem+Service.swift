@@ -99,16 +99,19 @@ extension Problem {
         case .scoreStruck:
             self.init(.scoreStruck, "A moderator has struck this user's score with the same value and time.")
         case .levelRetired: self.init(.levelRetired, "It can be read, but takes no more scores.")
-        case .levelCleared: self.init(.levelCleared, "The score is older than the last clear of its level.")
+        case .levelCleared:
+            self.init(.levelCleared, "The score is older than the last clear of its level or leaderboard.")
         case .unknownLevel: self.init(.unknownLevel, "The level isn't declared, and has no scores.")
         case .rankingOff:
             self.init(.rankingOff, "The definition's rankings_off lists it. Name another ranking or a window.")
         case .noLevelClearToUndo:
-            self.init(.unknownLevel, "The level has no clear to undo. That ends after seven days, or with a re-ranking.")
+            self.init(
+                .unknownLevel, "The level has no clear to undo. That ends after seven days, or with a re-ranking.")
         case .levelHasNewScores: self.init(.versionConflict, "The level has new scores since its clear.")
         case .undeclaredLevel: self.init(.invalidValue, at: "dimensions", "Players can only play declared levels.")
         case .unknownAdjustment: self.init(.unknownAdjustment, "It may have been removed already.")
-        case .endedSeason: self.init(.seasonClosed, "This would change a season that has ended. Add force=true to do that.")
+        case .endedSeason:
+            self.init(.seasonClosed, "This would change a season that has ended. Add force=true to do that.")
         case .noRuns: self.init(.runsNotEnabled, "Add runs to the leaderboard's definition.")
         case .runRequired: self.init(.runRequired, "Start a run, and send its ticket as the score's run.")
         case .runInvalid:

@@ -27,6 +27,16 @@ extension Submitter {
             "dimensions.\(name)", "missing_field", "This leaderboard ranks only levels, so a score needs one.")
     }
 
+    /// Refuses a score from an offline queue that is older than the leaderboard's clear, as a level's clear does.
+    @inline(never)
+    func checkClear(before operation: SubmissionOperation, in whole: Leaderboard) throws(Refusal) {
+        // A clear's time is real, and can't be compared with that of a test clock.
+        guard operation.at < whole.createdAt, whole.form.definition.clockOffsetMilliseconds == 0,
+            whole.lineage?.steps.last?.isUndo == false
+        else { return }
+        throw .objection(.levelCleared)
+    }
+
     /// Also gives the score its key.
     @inline(__always)
     func checkIsNew(

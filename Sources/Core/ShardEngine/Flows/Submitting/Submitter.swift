@@ -59,6 +59,9 @@ package struct Submitter {
         let now = leaderboard.time(at: record.time)
         var operation = try resolve(submission, in: bytes, for: leaderboard, from: origin, passage, now: now)
         try checkDimensions(of: operation, in: leaderboard, from: origin, passage, &record)
+        if operation.at < now, origin.offlineSecondsMax != nil, passage.isChecked {
+            try checkClear(before: operation, in: leaderboard)
+        }
         try checkIsNew(&operation, key: key, isDated: submission.at != nil, in: leaderboard, passage)
 
         let text = bytes[submission.ticket]

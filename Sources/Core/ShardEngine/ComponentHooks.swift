@@ -85,6 +85,7 @@ extension Components: LeaderboardHooks {
     static func didChangeNote(_ key: [UInt8], of leaderboard: Leaderboard) {
         leaderboard.notePromiseChange(key)
         leaderboard.noteLevelChange(key)
+        leaderboard.noteAdjustmentChange(key)
     }
 
     static func mayFold(_ leaderboard: Leaderboard) -> Bool { !leaderboard.allTime.countsPace }
@@ -114,7 +115,9 @@ extension Components: LeaderboardHooks {
     }
 
     static func lastReranking(of leaderboard: Leaderboard) -> Timestamp? {
-        [leaderboard.lastExchange?.at, leaderboard.clearedEntries.map { leaderboard.time(at: $0.until) }].compactMap(\.self).max()
+        [leaderboard.lastExchange?.at, leaderboard.clearedEntries.map { leaderboard.time(at: $0.until) }].compactMap(
+            \.self
+        ).max()
     }
 
     static func didLoadNotes(of leaderboard: Leaderboard) { leaderboard.restoreDraft() }

@@ -60,6 +60,7 @@ struct MemberStates: ~Copyable {
     var levelIndexes: [LevelIndex] = []
     /// Increases when a note about a level changes.
     var levelVersion: UInt64 = 0
+    var adjustmentVersion: UInt64 = 0
 }
 
 struct BoardStates: ~Copyable {

@@ -59,6 +59,7 @@ struct Route: Sendable {
         Route(get: "/leaderboards/*/runs/attachment", page: RunDownload.self),
         Route(get: "/leaderboards/*/levels", page: LevelsPage.self),
         Route(get: "/leaderboards/*/level", page: LevelEditorPage.self, post: "/leaderboards/*/level"),
+        Route(get: "/leaderboards/*/adjustments", page: AdjustmentsPage.self, post: "/leaderboards/*/adjustments"),
         Route(get: "/leaderboards/*/clear", page: ClearPage.self, post: "/leaderboards/*/clear"),
         Route(get: "/leaderboards/*/display", page: DisplayPage.self, post: "/leaderboards/*/display"),
         Route(

@@ -98,6 +98,7 @@ extension LeaderboardDefinition {
     /// The `LogRevision` that a node needs to read it.
     package var logRevision: Int {
         let hasOptions = contest.mainRanking != nil || !contest.rankingsOff.isEmpty || contest.allowsOnlyDeclaredLevels
-        return hasOptions || contest.rewards.contains { $0.clans != nil } ? 4 : 3
+        return hasOptions || contest.standings?.hasChampionshipRules == true
+            || contest.rewards.contains { $0.clans != nil } ? 4 : 3
     }
 }

@@ -10,6 +10,7 @@ package import Leaderboards
 //   reward      flag of the league, plus 2 if a minimum score follows the prize, plus 4 if a scope comes last,
 //               which ends with u8 0, 1 for the standings, or 2 and the dimension of clans
 //   leagues     have no flag: with a minimum score, they begin with an empty list of names and that score
+//   standings   likewise begin with an empty dimension, the best count and the levels, if they have either
 
 extension Contest: ByteCoded {
     package func write(to writer: inout ByteWriter) {
@@ -131,18 +132,37 @@ extension GroupRule: FieldCoded {
 
 extension StandingsRule: ByteCoded {
     package func write(to writer: inout ByteWriter) {
+        if hasChampionshipRules || dimension.isEmpty {
+            writer.writeRun("")
+            writer.writeOptional(count: bestCount)
+            levels.write(to: &writer)
+        }
         writer.writeRun(dimension)
-        writer.writeOptional(count: points?.count)
-        for value in points ?? [] { writer.writeCount(value) }
+        writer.write(points: points)
     }
 
     package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         self.init(dimension: try reader.readString())
-        guard let count = try reader.readOptionalCount() else { return }
-        guard count <= Self.placeCountMax else { throw .invalid("places") }
-        var values: [Int] = []
-        for _ in 0..<count { values.append(try reader.readCount(atMost: Self.pointsMax)) }
-        points = values
+        if dimension.isEmpty {
+            bestCount = try reader.readOptionalCount()
+            levels = try reader.readValue()
+            dimension = try reader.readString()
+        }
+        points = try reader.readPoints()
+    }
+}
+
+extension LevelScoring: ByteCoded {
+    package func write(to writer: inout ByteWriter) {
+        writer.writeRun(value)
+        writer.writeCount(weight)
+        writer.write(points: points)
+    }
+
+    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        self.init(value: try reader.readString())
+        weight = try reader.readCount(atMost: Self.weightMax)
+        points = try reader.readPoints()
     }
 }
 
@@ -173,6 +193,11 @@ extension RunRule.Verifier: ByteCodedCase {}
 extension ByteWriter {
     fileprivate mutating func write(flag: Bool, option: UInt8) { write(option << 1 | UInt8(flag ? 1 : 0)) }
 
+    fileprivate mutating func write(points: [Int]?) {
+        writeOptional(count: points?.count)
+        for value in points ?? [] { writeCount(value) }
+    }
+
     /// As a score of one column.
     fileprivate mutating func write(minimum: Column.Value) { Score([minimum]).write(to: &self) }
 }
@@ -182,6 +207,14 @@ extension ByteReader {
         let byte: UInt8 = try read()
         guard byte >> 1 <= optionMax else { throw .invalid("flag") }
         return (byte & 1 == 1, byte >> 1)
+    }
+
+    fileprivate mutating func readPoints() throws(Problem) -> [Int]? {
+        guard let count = try readOptionalCount() else { return nil }
+        guard count <= StandingsRule.placeCountMax else { throw .invalid("places") }
+        var values: [Int] = []
+        for _ in 0..<count { values.append(try readCount(atMost: StandingsRule.pointsMax)) }
+        return values
     }
 
     fileprivate mutating func readMinimum() throws(Problem) -> Column.Value {

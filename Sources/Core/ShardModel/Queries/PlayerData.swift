@@ -54,6 +54,7 @@ package struct PlayerData: Hashable, Sendable {
     package var claims: [SeasonClaim] = []
     package var strikes: [PlayerScore] = []
     package var runs: [Run] = []
+    package var adjustments: [Adjustment] = []
     /// Like `Row.holder`, for `runs`.
     package var runHolder: LeaderboardKey?
     /// Only of a deleted leaderboard, which the review queue doesn't reach.

@@ -13,6 +13,7 @@ package enum LeaderboardCalls {
         CreationRequest.self, UpdateRequest.self, DeletionRequest.self, VersionDeletionRequest.self,
         TrashQuestion.self, UndeletionRequest.self, TrashPurgeRequest.self, TrashErasureRequest.self,
         LevelsQuestion.self, LevelSettingsRequest.self, LevelClearRequest.self, LevelEntriesRequest.self,
+        AdjustmentsQuestion.self, AdjustmentRequest.self, AdjustmentRemoval.self,
         ClearRequest.self, ClearedCopiesQuestion.self,
         RunsQuestion.self, RunQuestion.self, RunAttachmentQuestion.self, RunExportRequest.self, VerdictRequest.self,
         RunBacklogsQuestion.self, StartRunRequest.self,

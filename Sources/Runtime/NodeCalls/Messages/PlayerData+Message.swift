@@ -8,27 +8,31 @@ extension PlayerData: FieldCoded {
         .value(\.reviews), .optionalTime(\.excludedUntil), .value(\.unread))
 
     private var head: Head {
-        get { Head(isHidden: isHidden, runs: runs) }
-        set { (isHidden, runs) = (newValue.isHidden, newValue.runs) }
+        get { Head(isHidden: isHidden, runs: runs, adjustments: adjustments) }
+        set { (isHidden, runs, adjustments) = (newValue.isHidden, newValue.runs, newValue.adjustments) }
     }
 }
 
-/// A byte: 1 if the player is hidden, and 2 more if runs follow, which need `LogRevision` 3.
+/// A byte: 1 if the player is hidden, and 2 more if runs follow, which need `LogRevision` 3, and 4 more
+/// for adjustments, which need 4.
 private struct Head {
     let isHidden: Bool
     let runs: [Run]
+    let adjustments: [Adjustment]
 }
 
 extension Head: ByteCoded {
     func write(to writer: inout ByteWriter) {
-        writer.writeCount((isHidden ? 1 : 0) + (runs.isEmpty ? 0 : 2))
+        writer.writeCount((isHidden ? 1 : 0) + (runs.isEmpty ? 0 : 2) + (adjustments.isEmpty ? 0 : 4))
         if !runs.isEmpty { runs.write(to: &writer) }
+        if !adjustments.isEmpty { adjustments.write(to: &writer) }
     }
 
     init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        let flags = try reader.readCount(atMost: 3)
+        let flags = try reader.readCount(atMost: 7)
         isHidden = flags & 1 != 0
         runs = try flags & 2 == 0 ? [] : reader.readValue()
+        adjustments = try flags & 4 == 0 ? [] : reader.readValue()
     }
 }
 

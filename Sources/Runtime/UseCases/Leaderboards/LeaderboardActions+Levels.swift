@@ -28,27 +28,37 @@ extension LeaderboardActions {
         async throws -> Positioned<LevelChange>
     {
         let request = LevelClearRequest(try principal.authorize(id), level, requestKey: requestKey)
-        return try await finish("level.clear", level, in: request.key, by: principal) { try await service.apply(request) }
+        return try await finish("level.clear", level, in: request.key, by: principal) {
+            try await service.apply(request)
+        }
     }
 
     /// Brings back what the last clear has removed, within seven days.
     @discardableResult
-    package func undoClear(of level: LevelName, in id: String, by principal: Principal) async throws -> Positioned<LevelChange> {
+    package func undoClear(of level: LevelName, in id: String, by principal: Principal) async throws -> Positioned<
+        LevelChange
+    > {
         let request = LevelEntriesRequest(try principal.authorize(id), level, .undoClear)
         return try await finish("level.undo-clear", level, in: request.key, by: principal) { try await apply(request) }
     }
 
     /// Deletes a level with its settings and all its scores, even those of closed seasons.
     @discardableResult
-    package func purgeLevel(_ level: LevelName, in id: String, by principal: Principal) async throws -> Positioned<LevelChange> {
+    package func purgeLevel(_ level: LevelName, in id: String, by principal: Principal) async throws -> Positioned<
+        LevelChange
+    > {
         let request = LevelEntriesRequest(try principal.authorize(id), level, .purge)
         return try await finish("level.purge", level, in: request.key, by: principal) { try await apply(request) }
     }
 
     /// Removes one player's entries from the open rankings of a level.
-    package func removeEntry(of user: [UInt8], from level: LevelName, in id: String, by principal: Principal) async throws {
+    package func removeEntry(of user: [UInt8], from level: LevelName, in id: String, by principal: Principal)
+        async throws
+    {
         let request = LevelEntriesRequest(try principal.authorize(id), level, .removePlayer, user: user)
-        _ = try await audited("player.remove", id, player: user, by: principal, detail: level.auditText) { try await apply(request) }
+        _ = try await audited("player.remove", id, player: user, by: principal, detail: level.auditText) {
+            try await apply(request)
+        }
         // A score in the same millisecond would count as removed.
         try await clock.sleep(for: .milliseconds(2))
     }
@@ -64,7 +74,8 @@ extension LeaderboardActions {
         beginning begin: () async throws -> Positioned<LevelChange>
     ) async throws -> Positioned<LevelChange> {
         let deadline = clock.uptime() + Self.levelClearPatience
-        var answer = try await audited(action, key.id, by: principal, detail: level.auditText, if: { $0.value.isChange }, change: begin)
+        var answer = try await audited(
+            action, key.id, by: principal, detail: level.auditText, if: { $0.value.isChange }, change: begin)
         var request = LevelClearRequest(key, level, requestKey: nil)
         request.isFirstStep = false
         // An error must not say that nothing was changed.
@@ -83,7 +94,7 @@ extension LevelName {
 }
 
 extension Column.Value {
-    fileprivate var auditText: String {
+    var auditText: String {
         switch self {
         case .integer(let integer): String(integer)
         case .decimal(let decimal): String(decimal)

@@ -240,6 +240,7 @@ extension JSONWriter {
         name("seat")
         if let seat = data.seat { object { $0.seat(seat) } } else { null() }
         objects("strikes", data.strikes) { $0.members(of: $1) }
+        if !data.adjustments.isEmpty { objects("adjustments", data.adjustments) { $0.members(of: $1) } }
         member("excluded_until", data.excludedUntil)
         objects("league_moves", data.leagueMoves.sorted { $0.key < $1.key }) { writer, move in
             writer.member("season", move.key)

@@ -7,7 +7,7 @@ import Tenancy
 
 /// Players export and erase their own data, with a session token.
 extension LeaderboardActions {
-    /// The document leaves out bans, strikes and reviews.
+    /// The document leaves out bans, strikes, adjustments and reviews.
     package func exportSelf(
         _ user: [UInt8], withEventsFrom history: (any EventHistory)?, by principal: Principal, from address: IPAddress?
     ) async throws -> PlayerExport {
@@ -55,7 +55,7 @@ extension PlayerData {
     var withoutModeration: PlayerData? {
         var data = self
         data.isHidden = false
-        data.strikes = []
+        (data.strikes, data.adjustments) = ([], [])
         data.reviews = []
         data.excludedUntil = nil
         data.rows.removeAll(where: \.isDraft)

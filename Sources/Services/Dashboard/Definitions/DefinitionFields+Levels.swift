@@ -39,6 +39,24 @@ extension DefinitionFields {
             }
         }
         rule.points = isByPoints ? points : nil
+        form.input(
+            "best", "Levels that count", &rule.bestCount, FieldFormat.count.optional,
+            hint: "Optional. Only this many of each player’s best levels count.")
+        let list = FormBinder.List(
+            field: "levels", title: "Special level", countMax: StandingsRule.levelCountMax,
+            blanks: [("Score a level differently", LevelScoring(value: ""))])
+        form.wide {
+            form.list(list, &rule.levels) { level, _ in
+                form.input("value", "Level ID", &level.value, .plain)
+                form.input(
+                    "weight", "Weight", &level.weight, .thousandths, hint: "Such as 2 or 0.5. With 0, it doesn’t count."
+                )
+                form.shown(if: isByPoints) {
+                    form.input("points", "Its own points", &level.points, format.optional, hint: "Optional.")
+                }
+                if !isByPoints { level.points = nil }
+            }
+        }
     }
 
     func mainRanking(of definition: inout LeaderboardDefinition) {

@@ -70,6 +70,14 @@ extension FieldFormat<Int> {
         }
     }
 
+    static var thousandths: Self {
+        Self(attributes: " inputmode=\"decimal\"", text: { Words.plain(Thousandths.value($0)) }) { text in
+            try require(
+                ClientNumber.decimal(text, in: -1e9...1e9).flatMap(Thousandths.of),
+                "Enter a number with up to three decimals.")
+        }
+    }
+
     /// Seconds, as in `2d 12h`.
     static var span: Self {
         Self(text: spanText) { try require(seconds(in: $0), "Enter a duration, such as 30m, 12h or 2d 6h.") }

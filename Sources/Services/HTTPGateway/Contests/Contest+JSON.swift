@@ -51,6 +51,15 @@ extension StandingsRule {
     var json: JSONValue {
         let json: JSONValue = ["dimension": .string(dimension), "by": word(points != nil, DefinitionWords.standings)]
         return json.adding("points", points.map { .array($0.map(JSONValue.count)) })
+            .adding("best", bestCount.map(JSONValue.count)).adding(
+                "levels", levels.isEmpty ? nil : .array(levels.map(\.json)))
+    }
+}
+
+extension LevelScoring {
+    fileprivate var json: JSONValue {
+        let json: JSONValue = ["value": .string(value), "weight": JSONValue(Thousandths.value(weight))]
+        return json.adding("points", points.map { .array($0.map(JSONValue.count)) })
     }
 }
 

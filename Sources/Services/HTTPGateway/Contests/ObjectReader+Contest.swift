@@ -74,12 +74,31 @@ extension ObjectReader {
 
     func standings(across usual: String?) -> StandingsRule {
         let dimension = text("dimension") ?? usual ?? ""
-        let points = list("points", countMax: StandingsRule.placeCountMax)?.compactMap { name, value in
-            required(integer(value, at: name), at: name)
-        }
+        let points = points()
         let isByPoints = choice("by", DefinitionWords.standings) ?? (points != nil)
         if !isByPoints, points != nil { problem("points", .invalidValue, "Standings by sum have no points.") }
-        return StandingsRule(dimension: dimension, points: isByPoints ? points ?? [] : nil)
+        var rule = StandingsRule(dimension: dimension, points: isByPoints ? points ?? [] : nil)
+        rule.bestCount = integer("best")
+        rule.levels = objects("levels", countMax: StandingsRule.levelCountMax) { $0.levelScoring() }
+        return rule
+    }
+
+    private func levelScoring() -> LevelScoring {
+        var level = LevelScoring(value: requiredText("value") ?? "")
+        (level.weight, level.points) = (thousandths("weight") ?? level.weight, points())
+        return level
+    }
+
+    private func points() -> [Int]? {
+        list("points", countMax: StandingsRule.placeCountMax)?.compactMap { name, value in
+            required(integer(value, at: name), at: name)
+        }
+    }
+
+    func thousandths(_ name: String) -> Int? {
+        guard let number = number(take(name), at: name) else { return nil }
+        return Thousandths.of(number.double)
+            ?? refuse(name, .invalidValue, "It can have at most three decimals, and must be within a billion.")
     }
 
     func runs(in window: String) -> RunRule {

@@ -3,7 +3,7 @@ import HTTPTypes
 
 /// A variable segment of a path, other than `{id}`.
 enum PathParameter: String {
-    case user, other, circle, group, replay, key, slug, score, level, pattern, run
+    case user, other, circle, group, replay, key, slug, score, level, pattern, run, adjustment
 }
 
 extension Route {

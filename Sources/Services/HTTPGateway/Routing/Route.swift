@@ -87,6 +87,6 @@ extension GatewayResponder {
         receiptRoutes, [attachmentRoute], tournamentRoutes, rewardRoutes, resultRoutes, winnerRoutes, groupRoutes,
         profileRoutes,
         strikeRoutes, playerExportRoutes, testingRoutes, trashRoutes, adoptionRoutes, deviceRoutes, blockRoutes,
-        clearRoutes, followingRoutes, circleRoutes, levelRoutes, [startRunRoute], verdictRoutes,
+        clearRoutes, followingRoutes, circleRoutes, levelRoutes, adjustmentRoutes, [startRunRoute], verdictRoutes,
     ]
 }

@@ -182,7 +182,8 @@ package struct Announcement {
     private func total(_ score: Score) -> String {
         let total = score.value(0)
         if definition.contest.standings?.points == nil { return definition.formatter().text(total) }
-        return "\(Numerals.number(Int(total.double))) \(total.double == 1 ? "point" : "points")"
+        return
+            "\(Numerals.number(total, decimals: Int(exactly: total.double) == nil ? 3 : 0)) \(total.double == 1 ? "point" : "points")"
     }
 
     private static func name(of user: [UInt8], in names: [[UInt8]: String]) -> String {

@@ -16,6 +16,9 @@ final class LevelShares {
     var seal: Seal?
     private(set) var hasHiddenRows = false
     private let totals: PlayerTotals
+    private let scoring: LevelScoring
+    /// How many places earn points. Nil for sums.
+    private let placeCount: Int?
     private let changed = SlotQueue()
     private var unread: Range<UInt32> = 0..<0
     private var players = PagedColumn<UInt32>(absent: .max)
@@ -30,11 +33,19 @@ final class LevelShares {
     /// Whether the last step read all changes. Otherwise an entry without a share may already have moved others.
     private var wasCurrent = false
 
-    init(of board: Board, in totals: PlayerTotals) {
-        self.totals = totals
+    init(of board: Board, scoredBy scoring: LevelScoring, in totals: PlayerTotals) {
+        (self.totals, self.scoring) = (totals, scoring)
+        placeCount = (scoring.points ?? totals.arithmetic.rule.points)?.count
         board.addObserver(changed)
-        guard totals.points == nil else { return }
-        unread = 0..<(board.isAllTime ? UInt32(board.members.table.slotCapacity) : board.slotCount)
+        let slotCount = board.isAllTime ? UInt32(board.members.table.slotCapacity) : board.slotCount
+        guard placeCount != nil, totals.adjustments.count < slotCount else {
+            unread = 0..<slotCount
+            return
+        }
+        if totals.adjustments.isEmpty { return }
+        for member in totals.adjustments.keys.compactMap(board.members.find) + board.members.withdrawn.keys {
+            if let slot = board.slot(of: member) { changed.insert(slot) }
+        }
     }
 
     var isCurrent: Bool { changed.isEmpty && unread.isEmpty }
@@ -62,7 +73,7 @@ final class LevelShares {
         // A small board is finished at once, because it may be folded before the next step.
         let floor = min(budget - 256, 0)
         var searchCost = 0
-        if totals.points != nil, edgeVersion != board.edgeVersion {
+        if placeCount != nil, edgeVersion != board.edgeVersion {
             if mayHaveMoves(in: board) { searchCost = findMoves(in: board) }
             edgeVersion = board.edgeVersion
         }
@@ -86,7 +97,7 @@ final class LevelShares {
 
     /// Asks the changed entries, if they are fewer than the places and hidden entries that `findMoves` may ask.
     private func mayHaveMoves(in board: Board) -> Bool {
-        let countMax: Int = (totals.points?.count ?? 0) + board.count - board.visibleCount
+        let countMax: Int = (placeCount ?? 0) + board.count - board.visibleCount
         guard wasCurrent, edgeVersion != nil, kept.isEmpty, changed.slots.count <= countMax else { return true }
         return changed.slots.contains { slot in
             share(at: slot)?.visibility == .visible
@@ -107,7 +118,8 @@ final class LevelShares {
                 return next == nil
             }
             guard let next else { return count }
-            let (old, new) = (share(at: next.slot)?.value, value(of: next.slot, in: board))
+            let old = share(at: next.slot).flatMap { $0.value == PlayerTotals.unplaced ? nil : $0.value }
+            let new = value(of: next.slot, in: board)
             if old == nil, new == nil { return count }
             let end =
                 board.rules.ranksAreUnique
@@ -125,7 +137,7 @@ final class LevelShares {
     private func value(of slot: UInt32, in board: Board) -> UInt64? {
         let ranking = board.ranking
         guard let key = ranking.forest.key(of: slot) else { return nil }
-        guard let placeCount = totals.points?.count else { return board.rules.coding.bits(ofKey: key) }
+        guard let placeCount else { return board.rules.coding.bits(ofKey: key) }
         let keptAhead = keptRanks.partitioningIndex {
             ranking.forest.rank(of: $0)! >= ranking.forest.rank(of: slot)! || board.sharesRank($0, with: slot)
         }
@@ -133,8 +145,16 @@ final class LevelShares {
         return place < placeCount ? UInt64(place) : nil
     }
 
+    private func unplacedValue(of slot: UInt32, in board: Board) -> UInt64? {
+        guard !totals.adjustments.isEmpty, board.ranking.forest.contains(slot) else { return nil }
+        let (members, member) = (board.members, board.member(of: slot))
+        return totals.adjustments[members.pseudonym(of: member) ?? members.name(of: member)].map { _ in
+            PlayerTotals.unplaced
+        }
+    }
+
     private func presentShare(of slot: UInt32, in board: Board) -> PlayerTotals.Share? {
-        guard let value = value(of: slot, in: board) else { return nil }
+        guard let value = value(of: slot, in: board) ?? unplacedValue(of: slot, in: board) else { return nil }
         let (members, member) = (board.members, board.member(of: slot))
         guard board.ranking.isHidden(slot) else {
             return .init(
@@ -155,10 +175,10 @@ final class LevelShares {
     private func set(_ new: PlayerTotals.Share?, at slot: UInt32) {
         let (old, index) = (share(at: slot), Int(slot))
         guard old != new else { return }
-        if let old { totals.count(old, isLeaving: true) }
+        if let old { totals.count(old, on: scoring, isLeaving: true) }
         players[index] = new?.player ?? .max
         guard let new else { return }
-        totals.count(new, isLeaving: false)
+        totals.count(new, on: scoring, isLeaving: false)
         values[index] = new.value
         if visibilities[index] != new.visibility.rawValue { visibilities[index] = new.visibility.rawValue }
         slotCount = max(slotCount, slot + 1)

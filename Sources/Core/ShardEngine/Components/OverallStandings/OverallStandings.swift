@@ -140,10 +140,16 @@ package struct OverallStandings {
         }
         let (cache, basis) = (cache(of: whole), source.basis)
         let season = source.slot.map { SeasonName(window: $0.window, id: $0.season.id) }
-        if cache.tables[season]?.basis != basis {
-            cache.tables.updateValue(StandingsTable(basis, of: whole), forKey: season)?.discard()
+        let (old, stamp) = (cache.tables[season], (whole.members.adjustmentVersion, source.slot?.season.end))
+        if old?.basis != basis || old?.adjustmentsCheckedAt.map({ $0 != stamp }) == true,
+            case let adjustments = source.adjustments,
+            old?.basis != basis || old?.totals.adjustments != adjustments
+        {
+            cache.tables.updateValue(StandingsTable(basis, adjustments: adjustments, of: whole), forKey: season)?
+                .discard()
         }
         let table = cache.tables[season]!
+        table.adjustmentsCheckedAt = stamp
         table.lastUse = max(now, shard.time)
         table.review(source, levelNumbers: cache.levels)
         return (table, source)

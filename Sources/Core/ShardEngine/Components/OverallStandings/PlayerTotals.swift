@@ -10,10 +10,13 @@ final class PlayerTotals {
     /// What one entry of a level contributes.
     struct Share: Equatable {
         let player: UInt32
-        /// The bits of its first column, or its 0-based place if places earn points.
+        /// The bits of its first column, or else its 0-based place or `unplaced` if places earn points.
         let value: UInt64
         let visibility: Visibility
     }
+
+    /// Lists a player with an adjustment, although their place earns nothing.
+    static let unplaced = UInt64.max
 
     enum Visibility: UInt8 {
         case visible, hidden
@@ -23,6 +26,9 @@ final class PlayerTotals {
 
     private struct Tally {
         var sum = ExactSum()
+        /// Instead of `sum` if only the best levels count. The best first.
+        var amounts: [StandingsArithmetic.Amount] = []
+        var shareCount: Int32 = 0
         /// How often the player has each place.
         var places: [Int32] = []
         var levelCount: Int32 = 0
@@ -36,31 +42,37 @@ final class PlayerTotals {
         var bits: UInt64 = 0
         var places: [Int32] = []
         var levelCount: Int32 = 0
+        var isListed = false
     }
 
     let members: Members
-    let points: [Int]?
+    let arithmetic: StandingsArithmetic
+    /// In `Thousandths`, by player.
+    let adjustments: [[UInt8]: Int]
     let column: Column
     /// Nil if rows have no `display`.
     var formatter: ValueFormatter?
-    private let fixed: FixedPoint?
+    private var amountCount = 0
     private var tallies = SegmentedArray<Tally>()
     private var rows = SegmentedArray<Row>()
     private let changed = SlotQueue()
     private var kept: Set<UInt32> = []
     private var keptInOrder: [UInt32]?
 
-    init(points: [Int]?, column: Column, seed: UInt64) {
+    init(_ basis: StandingsTable.Basis, adjustments: [[UInt8]: Int], seed: UInt64) {
         members = Members(seed: seed, dimensionCount: 0)
-        (self.points, self.column, fixed) = (points, column, column.fixedPoint)
+        arithmetic = StandingsArithmetic(basis.rule, column: basis.column, adjustments: adjustments.values)
+        (self.adjustments, column) = (adjustments, arithmetic.column)
     }
 
     var isSettled: Bool { changed.isEmpty }
 
     var memoryBytes: Int {
-        let arrayBytes: Int = points.map { 32 + 4 * $0.count } ?? (column.type == .decimal && fixed == nil ? 64 : 0)
+        let arrayBytes: Int =
+            arithmetic.placeCount.map { 32 + 4 * $0 } ?? (column.type == .decimal && column.decimals == nil ? 64 : 0)
         let playerBytes: Int = MemoryLayout<Tally>.stride + MemoryLayout<Row>.stride + arrayBytes
-        return members.memoryBytes + changed.memoryBytes + rows.count * playerBytes
+        let otherBytes: Int = amountCount * MemoryLayout<StandingsArithmetic.Amount>.stride + adjustments.count * 96
+        return members.memoryBytes + changed.memoryBytes + rows.count * playerBytes + otherBytes
     }
 
     /// Adds the player if they are new. The caller must then count a share of theirs.
@@ -73,8 +85,8 @@ final class PlayerTotals {
         return player
     }
 
-    func count(_ share: Share, isLeaving: Bool) {
-        count(share, isLeaving ? -1 : 1, in: &tallies[Int(share.player)])
+    func count(_ share: Share, on level: LevelScoring, isLeaving: Bool) {
+        count(share, on: level, isLeaving ? -1 : 1, in: &tallies[Int(share.player)])
         changed.insert(share.player)
     }
 
@@ -112,27 +124,44 @@ final class PlayerTotals {
         return slots
     }
 
-    private func count(_ share: Share, _ change: Int32, in tally: inout Tally) {
-        var value = column.value(ofBits: share.value)
-        if let points {
-            if tally.places.isEmpty { tally.places = Array(repeating: 0, count: points.count) }
-            tally.places[Int(share.value)] += change
-            value = .integer(Int64(points[Int(share.value)]))
-        } else if let units = fixed?.units(of: value.double) {
-            value = Int64(exactly: units).map { .integer($0) } ?? .decimal(units)
-        }
-        tally.sum.add(value, isNegated: change < 0)
-        tally.levelCount += change
+    private func count(_ share: Share, on level: LevelScoring, _ change: Int32, in tally: inout Tally) {
+        tally.shareCount += change
         if share.visibility == .hidden { tally.hiddenCount += change }
         if share.visibility == .kept { tally.keptCount += change }
+        if let placeCount = arithmetic.placeCount {
+            if tally.places.isEmpty { tally.places = Array(repeating: 0, count: placeCount) }
+            if share.value == Self.unplaced { return }
+            tally.places[Int(share.value)] += change
+        }
+        tally.levelCount += change
+        let amount = arithmetic.amount(of: share.value, on: level)
+        guard arithmetic.rule.bestCount != nil else { return tally.sum.add(amount, isNegated: change < 0) }
+        let index = tally.amounts.partitioningIndex { !arithmetic.isBetter($0, than: amount) }
+        if change < 0 { tally.amounts.remove(at: index) } else { tally.amounts.insert(amount, at: index) }
+        amountCount += Int(change)
+    }
+
+    private func row(of tally: Tally, player: UInt32) -> Row {
+        var (sum, levelCount) = (tally.sum, tally.levelCount)
+        if let best = arithmetic.rule.bestCount {
+            for amount in tally.amounts.prefix(best) { sum.add(amount) }
+            // A sum ranks by its number of levels first, so those that are dropped must give no advantage.
+            if arithmetic.placeCount == nil { levelCount = min(levelCount, Int32(best)) }
+        }
+        if !adjustments.isEmpty, let points = adjustments[members.name(of: player)] {
+            sum.add(arithmetic.amount(ofAdjustment: points))
+        }
+        // Totals that look the same are equal, however they are made up of doubles and units.
+        let hasDoubles = arithmetic.hasDoubles
+        return Row(
+            exact: hasDoubles ? 0 : sum.integer, bits: arithmetic.total(of: sum), places: tally.places,
+            levelCount: levelCount,
+            isListed: tally.shareCount > 0)
     }
 
     private func settle(_ player: UInt32, in board: Board) {
         let tally = tallies[Int(player)]
-        let total = tally.sum.value(as: column.type, dividedBy: Int(fixed?.scale ?? 1))
-        let row = Row(
-            exact: tally.sum.integer, bits: column.bits(of: total) ?? 0, places: tally.places,
-            levelCount: tally.levelCount)
+        let row = row(of: tally, player: player)
         if tally.keptCount > 0, tally.hiddenCount == 0 {
             kept.insert(player)
             keptInOrder = nil
@@ -140,7 +169,7 @@ final class PlayerTotals {
             keptInOrder = nil
         }
         if row != rows[Int(player)] { move(player, to: row, in: board) }
-        guard row.levelCount > 0 else { return members.forget(player) }
+        guard row.isListed else { return members.forget(player) }
         if tally.hiddenCount + tally.keptCount > 0 {
             board.ranking.hide(player, in: board)
         } else {
@@ -155,7 +184,7 @@ final class PlayerTotals {
             board.ranking.remove(player, in: board)
         }
         rows[Int(player)] = row
-        guard row.levelCount > 0 else { return }
+        guard row.isListed else { return }
         board.ranking.forest.insert(player, key: key(of: row), in: 0) { other in
             let order = compare(other, player)
             return order == 0 ? members.isName(of: other, before: player) : order < 0
@@ -165,7 +194,7 @@ final class PlayerTotals {
     /// For sums: the number of levels and then 48 bits of the total, so that `compare` is seldom needed.
     private func key(of row: Row) -> UInt64 {
         let total = column.key(ofBits: row.bits)
-        guard points == nil else { return total }
+        guard arithmetic.placeCount == nil else { return total }
         // Decimals lose their last digits. Integers are clamped around 0, whose key is in the middle.
         let (low, high): (UInt64, UInt64) = (0x7FFF_8000_0000_0000, 0x8000_7FFF_FFFF_FFFF)
         let coarse: UInt64 = column.type == .decimal ? total >> 16 : min(max(total, low), high) - low

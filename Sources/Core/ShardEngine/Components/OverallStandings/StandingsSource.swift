@@ -35,13 +35,23 @@ struct StandingsSource {
         return .init(rule: rule, column: column)
     }
 
-    /// Whether a level exists, belongs to the rule's dimension and isn't retired.
-    func counts(_ level: UInt32) -> Bool {
+    /// Nil unless the level exists and belongs to the rule's dimension.
+    func value(of level: UInt32) -> [UInt8]? {
         let prefix = LevelKey(whole: whole.key, dimension: rule.dimension, value: "").key.id.utf8
-        guard let id = shard.leaderboards[level]?.key.id.utf8, id.starts(with: prefix),
-            let dimension = whole.form.dimension(named: rule.dimension.utf8)
-        else { return false }
-        let value = Array(id.dropFirst(prefix.count))
+        guard let id = shard.leaderboards[level]?.key.id.utf8, id.starts(with: prefix) else { return nil }
+        return Array(id.dropFirst(prefix.count))
+    }
+
+    /// The sum of each player's adjustments.
+    var adjustments: [[UInt8]: Int] {
+        whole.adjustments(in: slot).reduce(into: [:]) { $0[$1.user, default: 0] += $1.points }
+    }
+
+    /// Whether a level has a value and isn't retired.
+    func counts(_ level: UInt32) -> Bool {
+        guard let value = value(of: level), let dimension = whole.form.dimension(named: rule.dimension.utf8) else {
+            return false
+        }
         guard let terms else { return !whole.isRetired(value, dimension: dimension) }
         return whole.members.number(of: value, dimension: dimension).map(terms.isRetired) == false
     }

@@ -8,7 +8,7 @@ final class StandingsTable {
     /// What a table is built for. If any of it changes, a new one is built.
     struct Basis: Equatable {
         let rule: StandingsRule
-        /// Of the totals.
+        /// Of the entries, or of plain points.
         let column: Column
     }
 
@@ -31,6 +31,10 @@ final class StandingsTable {
     /// A request has asked for it, and hasn't read it yet.
     var isAwaited = false
 
+    /// `Members.adjustmentVersion` and the season's end, when the totals' adjustments were last found current.
+    var adjustmentsCheckedAt: (version: UInt64, end: Timestamp?)?
+
+    private let scorings: [String: LevelScoring]
     /// By the number of the level.
     private var levels: [UInt32: LevelShares] = [:]
     private var levelNumbers: [UInt32] = []
@@ -46,11 +50,13 @@ final class StandingsTable {
     /// Keeps the level whose season is being loaded from being folded, which would drop that season again.
     private var pinned: Members?
 
-    init(_ basis: Basis, of whole: Leaderboard) {
+    /// - Parameter adjustments: in `Thousandths`, by player
+    init(_ basis: Basis, adjustments: [[UInt8]: Int], of whole: Leaderboard) {
         self.basis = basis
-        totals = PlayerTotals(points: basis.rule.points, column: basis.column, seed: whole.seed)
+        totals = PlayerTotals(basis, adjustments: adjustments, seed: whole.seed)
+        scorings = Dictionary(basis.rule.levels.map { ($0.value, $0) }) { first, _ in first }
         let levels = Column(name: "levels", type: .integer, order: .descending, operator: .sum)
-        let definition = LeaderboardDefinition(columns: [basis.column, levels], tie: .sharedWithGap, version: 1)
+        let definition = LeaderboardDefinition(columns: [totals.column, levels], tie: .sharedWithGap, version: 1)
         let rules = BoardRules(definition, limits: whole.rules.limits, keepsTimes: false)
         board = Board(window: nil, season: .allTime, closesAt: .never, rules: rules, members: totals.members)
         board.states.totals = totals
@@ -127,7 +133,10 @@ final class StandingsTable {
     }
 
     private func update(_ number: UInt32, _ source: StandingsSource, budget: inout Int) -> MissingPiece? {
-        guard source.counts(number) else {
+        let listed =
+            scorings.isEmpty ? nil : source.value(of: number).flatMap { scorings[String(decoding: $0, as: UTF8.self)] }
+        let scoring = listed ?? LevelScoring(value: "")
+        guard source.counts(number), scoring.weight > 0 else {
             remove(number)
             return nil
         }
@@ -146,7 +155,7 @@ final class StandingsTable {
             return nil
         }
         if levels[number]?.observes(board) == false { remove(number) }
-        let level = levels[number] ?? LevelShares(of: board, in: totals)
+        let level = levels[number] ?? LevelShares(of: board, scoredBy: scoring, in: totals)
         levels[number] = level
         if source.slot?.isClosed == true, seal == nil || level.seal != seal {
             level.keep(source.keptSlots(of: board), in: board)

@@ -18,6 +18,8 @@ struct ExactSum {
         }
     }
 
+    mutating func add(units: Int128) { integer += units }
+
     /// The nearest value of a type.
     func value(as type: Column.ValueType, dividedBy count: Int = 1) -> Column.Value {
         if type == .integer { return .integer(Int64(clamping: integer)) }

@@ -541,7 +541,10 @@ paths:
       - $ref: "#/components/parameters/user"
     delete:
       operationId: removeEntry
-      summary: Remove a user from all rankings of a leaderboard.
+      summary: Remove a user from all rankings of a leaderboard, or from one level.
+      parameters:
+        - {name: ranking, in: query, description: "A level such as `track:alps`. Only the player's entries on it are removed, and the other rankings are derived again.", schema: {type: string}}
+        - $ref: "#/components/parameters/query_dimension"
       responses:
         "204": {description: The deletion succeeded.}
         default: {$ref: "#/components/responses/Problem"}
@@ -1800,10 +1803,11 @@ paths:
       - $ref: "#/components/parameters/id"
     get:
       operationId: listLevels
-      summary: Get a page of levels, with each record holder and one player's entries.
+      summary: Get a page of levels, with each record holder and the entries of a player and a rival.
       parameters:
         - $ref: "#/components/parameters/query_by-levels"
         - {$ref: "#/components/parameters/query_user", description: "Adds this player's entry on each level as `me`."}
+        - {name: rival, in: query, description: "Adds a second player's entry on each level as `rival`, with their name.", schema: {$ref: "#/components/schemas/User"}}
         - $ref: "#/components/parameters/query_window"
         - $ref: "#/components/parameters/query_season"
         - $ref: "#/components/parameters/query_prefix-levels"
@@ -1814,7 +1818,7 @@ paths:
         - $ref: "#/components/parameters/query_max_age_ms"
         - $ref: "#/components/parameters/query_stale_if_error_ms"
       responses:
-        "200": {description: "The levels, sorted by value.", content: {application/json: {schema: {$ref: "#/components/schemas/LevelPage"}}}}
+        "200": {description: "The declared levels and then the others, each sorted by value.", content: {application/json: {schema: {$ref: "#/components/schemas/LevelPage"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/leaderboards/{id}/levels/{level}:
     parameters:
@@ -1835,12 +1839,14 @@ paths:
         default: {$ref: "#/components/responses/Problem"}
     delete:
       operationId: unsetLevel
-      summary: Remove a level's declaration. Its scores stay.
-      description: Requires the `admin` scope.
+      summary: Remove a level's declaration, or the whole level.
+      description: Requires the `admin` scope. Without `purge`, its scores stay.
       parameters:
         - $ref: "#/components/parameters/query_by-levels"
+        - {name: purge, in: query, description: "Also deletes its scores, even in closed seasons. This can't be undone.", schema: {type: boolean, default: false}}
       responses:
-        "204": {description: The level has no settings.}
+        "202": {description: "The purge continues in the background.", content: {application/json: {schema: {$ref: "#/components/schemas/ChangedLevel"}}}}
+        "204": {description: "The level has no settings, or is gone."}
         default: {$ref: "#/components/responses/Problem"}
   /v1/leaderboards/{id}/levels/{level}/clear:
     parameters:
@@ -1848,14 +1854,71 @@ paths:
       - $ref: "#/components/parameters/level"
     post:
       operationId: clearLevel
-      summary: Remove a level's scores from all open rankings. This can't be undone.
-      description: Requires the `admin` scope. Closed seasons, claims and bans stay. Scores dated earlier are then refused with `level_cleared`.
+      summary: Remove a level's scores from all open rankings. You can undo this for seven days.
+      description: Requires the `admin` scope. Closed seasons, claims and bans stay. Scores dated earlier are then refused with `level_cleared`, unless they have `despite_clear`.
       parameters:
         - $ref: "#/components/parameters/query_by-levels"
         - $ref: "#/components/parameters/IdempotencyKey"
       responses:
         "200": {description: "The level was cleared.", content: {application/json: {schema: {$ref: "#/components/schemas/ChangedLevel"}}}}
         "202": {description: "The clear continues in the background.", content: {application/json: {schema: {$ref: "#/components/schemas/ChangedLevel"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/leaderboards/{id}/levels/{level}/undo-clear:
+    parameters:
+      - $ref: "#/components/parameters/id"
+      - $ref: "#/components/parameters/level"
+    post:
+      operationId: undoLevelClear
+      summary: Bring back the scores that a level's last clear removed.
+      description: Requires the `admin` scope. Returns `version_conflict` if the level has new scores, and `unknown_level` if there is nothing to undo.
+      parameters:
+        - $ref: "#/components/parameters/query_by-levels"
+      responses:
+        "200": {description: "The scores are back.", content: {application/json: {schema: {$ref: "#/components/schemas/ChangedLevel"}}}}
+        "202": {description: "The undo continues in the background.", content: {application/json: {schema: {$ref: "#/components/schemas/ChangedLevel"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/leaderboards/{id}/adjustments:
+    parameters:
+      - $ref: "#/components/parameters/id"
+    get:
+      operationId: listAdjustments
+      summary: List the bonus and penalty points of the standings, the oldest first.
+      description: Requires the `admin` scope.
+      parameters:
+        - {$ref: "#/components/parameters/query_user", description: "Lists only this player's."}
+        - {$ref: "#/components/parameters/query_window", description: "Lists only those that count in a season of this window."}
+        - $ref: "#/components/parameters/query_season"
+        - $ref: "#/components/parameters/query_limit"
+        - $ref: "#/components/parameters/query_cursor"
+      responses:
+        "200": {description: "A page of adjustments.", content: {application/json: {schema: {$ref: "#/components/schemas/AdjustmentPage"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+    post:
+      operationId: addAdjustment
+      summary: Give a player bonus or penalty points in the standings.
+      description: Requires the `admin` scope. Returns `unknown_user` unless the player has a score on the leaderboard.
+      parameters:
+        - {$ref: "#/components/parameters/query_force", description: "If true, it may change a season that has ended, instead of failing with `season_closed`."}
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json: {schema: {$ref: "#/components/schemas/NewAdjustment"}}
+      responses:
+        "201": {description: "The adjustment.", content: {application/json: {schema: {$ref: "#/components/schemas/AddedAdjustment"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/leaderboards/{id}/adjustments/{adjustment}:
+    parameters:
+      - $ref: "#/components/parameters/id"
+      - {name: adjustment, in: path, required: true, description: The adjustment's ID., schema: {type: string, minLength: 1}}
+    delete:
+      operationId: removeAdjustment
+      summary: Take bonus or penalty points back.
+      description: Requires the `admin` scope.
+      parameters:
+        - {$ref: "#/components/parameters/query_force", description: "If true, it may change a season that has ended, instead of failing with `season_closed`."}
+      responses:
+        "204": {description: The adjustment is gone.}
         default: {$ref: "#/components/responses/Problem"}
   /v1/leaderboards/{id}/groups:
     parameters:
@@ -2094,6 +2157,7 @@ components:
             submitted: {$ref: "#/components/schemas/ScoreMembers"}
             build: {type: string}
             operator: {type: string}
+            level_only: {type: boolean, description: "Present if `set` replaced only the entry on the score's level."}
             reached_at: {type: string, format: date-time}
             device_at: {type: string, format: date-time, description: "The time submitted with a player token, if it exceeded the maximum offline age."}
             run_dimensions: {type: object, additionalProperties: {type: string}}
@@ -2224,7 +2288,7 @@ components:
         started_at: {type: string, format: date-time}
         kept_until: {type: string, format: date-time}
         rules: {$ref: "#/components/schemas/Definition", description: "The definition of the inactive ranking, which players don't see."}
-        also_changes: {type: array, items: {enum: [title, format, unit, dimensions, max_attachment_bytes, builds, rewards, hold_claims, tournament, groups, standings, runs, main_ranking, rankings_off, expire]}, description: What the next adopt or undo changes besides rankings.}
+        also_changes: {type: array, items: {enum: [title, format, unit, dimensions, max_attachment_bytes, builds, rewards, hold_claims, tournament, groups, standings, runs, only_declared_levels, main_ranking, rankings_off, expire]}, description: What the next adopt or undo changes besides rankings.}
         rule_warnings: {type: array, items: {type: string}, description: The review rules that the next adopt or undo would invert or disable.}
         comparison: {$ref: "#/components/schemas/Comparison", description: "Available once the replay is ready. It compares the first window's current season, or else all-time."}
     RankChanges:
@@ -2302,7 +2366,8 @@ components:
         dimensions: {type: [object, "null"], maxProperties: 4, additionalProperties: {type: [string, "null"], minLength: 1, maxLength: 64}}
         build: {type: [string, "null"], minLength: 1, maxLength: 64, description: The game version. A leaderboard can reject specific builds.}
         run: {type: [string, "null"], description: "The `ticket` of the run that led to this score. It counts once."}
-        operator: {enum: [set, best, sum, min, max, null], description: Overrides the columns' operators for this score. Also requires the `admin` scope.}
+        operator: {enum: [set, best, sum, min, max, null], description: "Overrides the columns' operators for this score. With a level, `set` replaces only the entry on that level. Also requires the `admin` scope."}
+        despite_clear: {type: [boolean, "null"], description: "Enters the score although it is dated before its level's last clear. Also requires the `admin` scope."}
         if: {$ref: "#/components/schemas/Condition"}
     Condition:
       type: [object, "null"]
@@ -3158,6 +3223,7 @@ components:
         entries: {type: array, items: {$ref: "#/components/schemas/ExportedEntry"}}
         seat: {oneOf: [{$ref: "#/components/schemas/ExportedSeat"}, {type: "null"}], description: The user's latest tournament season.}
         strikes: {type: array, items: {$ref: "#/components/schemas/RecordedScore"}}
+        adjustments: {type: array, items: {$ref: "#/components/schemas/Adjustment"}, description: Bonus and penalty points. Absent without any.}
         excluded_until: {type: [string, "null"], format: date-time, description: The time up to which a replay removed the user's scores.}
         claims: {type: array, items: {$ref: "#/components/schemas/ExportedClaim"}}
         runs: {type: array, items: {$ref: "#/components/schemas/Run"}, description: Present if the user has any.}
@@ -3295,7 +3361,7 @@ components:
         min: {type: number}
         max: {type: number}
         cleared_at: {type: string, format: date-time}
-        clearing: {type: boolean, description: Present while a clear is removing entries.}
+        clearing: {type: boolean, description: "Present while a clear is removing entries, or its undo is returning them."}
     ChangedLevel:
       allOf:
         - $ref: "#/components/schemas/Level"
@@ -3312,6 +3378,7 @@ components:
           properties:
             players: {type: integer, minimum: 0}
             record: {oneOf: [{$ref: "#/components/schemas/Entry"}, {type: "null"}]}
+            rival: {oneOf: [{$ref: "#/components/schemas/Entry"}, {type: "null"}]}
             me: {oneOf: [{$ref: "#/components/schemas/Entry"}, {type: "null"}]}
     LevelPage:
       allOf:
@@ -3322,6 +3389,38 @@ components:
             by: {type: string}
             levels: {type: array, items: {$ref: "#/components/schemas/ListedLevel"}}
             next: {type: [string, "null"]}
+    NewAdjustment:
+      type: object
+      additionalProperties: false
+      required: [user, points, reason]
+      properties:
+        user: {$ref: "#/components/schemas/User"}
+        points: {type: [number, string], description: "What is added to the total: not 0, within a billion, and with up to three decimals."}
+        reason: {type: string, minLength: 1, maxLength: 200}
+        at: {type: [string, "null"], format: date-time, description: "It counts in the seasons that contain this time. Defaults to now."}
+    Adjustment:
+      type: object
+      required: [id, user, points, reason, at]
+      properties:
+        id: {type: string}
+        user: {type: string}
+        points: {type: number}
+        reason: {type: string}
+        at: {type: string, format: date-time}
+    AddedAdjustment:
+      allOf:
+        - $ref: "#/components/schemas/Adjustment"
+        - type: object
+          required: [position]
+          properties:
+            position: {$ref: "#/components/schemas/Position"}
+    AdjustmentPage:
+      type: object
+      required: [adjustments, total, next]
+      properties:
+        adjustments: {type: array, items: {$ref: "#/components/schemas/Adjustment"}}
+        total: {type: integer, minimum: 0}
+        next: {type: [string, "null"]}
     UploadProgress:
       type: object
       required: [accepted, unchanged, rejected, skipped, position]
@@ -3409,6 +3508,7 @@ components:
         groups: {type: [array, "null"], maxItems: 4, items: {$ref: "#/components/schemas/GroupRule"}, description: At most one rule per dimension.}
         standings: {$ref: "#/components/schemas/StandingsRule"}
         runs: {$ref: "#/components/schemas/RunRule"}
+        only_declared_levels: {type: [boolean, "null"], description: "If true, a player's token or a publishable key can only play levels that are declared or in their dimension's `values`."}
         main_ranking: {type: [string, "null"], description: "The ranking that the leaderboard is about: `scores`, `standings`, `clans`, `cohort` or a level such as `track:alps`. Defaults to the first that it has of standings, clans and cohorts, and otherwise to `scores`. With only levels, there is none."}
         rankings_off: {type: [array, "null"], maxItems: 2, items: {enum: [scores, all-time]}, description: "The rankings that mean nothing in the game: `scores` is the mix of all levels, and `all-time` every ranking without a window. Reading one returns `ranking_off`, and its entries don't count toward the plan."}
         hold_claims: {enum: [reviews, confirmation, null], description: "Holds a closed season's claims until its open reviews are decided, or until a moderator confirms the result."}
@@ -3539,6 +3639,16 @@ components:
         dimension: {type: string, description: A run dimension. Optional if there is only one.}
         by: {enum: [sum, points], description: "With `sum`, players with more levels rank first. With `points`, countback breaks ties. The default is `points` if any are listed."}
         points: {type: [array, "null"], minItems: 1, maxItems: 100, items: {type: integer, minimum: 0, maximum: 1000000}, description: "For each place on a level, from the first. None may be higher than the one before."}
+        best: {type: [integer, "null"], minimum: 1, maximum: 1000, description: "Only this many of a player's levels count, the best first."}
+        levels: {type: [array, "null"], maxItems: 1000, items: {$ref: "#/components/schemas/LevelScoring"}, description: The levels that count differently.}
+    LevelScoring:
+      type: object
+      additionalProperties: false
+      required: [value]
+      properties:
+        value: {type: string, minLength: 1, maxLength: 64}
+        weight: {type: [number, string, "null"], default: 1, description: "Multiplies the level's points or score: 0 to 1,000, with up to three decimals. With 0, the level is left out."}
+        points: {type: [array, "null"], minItems: 1, maxItems: 100, items: {type: integer, minimum: 0, maximum: 1000000}, description: "Replaces the rule's `points` on this level."}
     GroupRule:
       type: object
       description: Ranks the values of a dimension, such as clans or countries, by their members' scores in the first column.

@@ -90,6 +90,17 @@ class Friends(Stage):
         self.connect("server", key=self.key)
         self.typed("result", window="weekly", dimension=ON_ALPS, gives={"places": [{"claimed": gold}, {"user": BOB}]})
 
+    def test_levels_show_a_rival_and_standings_keep_their_fractions(self) -> None:
+        self.start_rally(RALLY | {"standings": {"points": [25, 18], "levels": [{"value": "bay", "weight": 0.5}]}})
+        for user, track, score in [(BOB, ALPS, 80), (self.me, ALPS, 90), (self.me, "bay", 20)]:
+            self.lap(user, track, score)
+        self.typed("levels", user=self.me, rival=BOB, gives={"levels": [
+            {"me": {"rank": 2}, "rival": {"user": BOB, "rank": 1, "scores": [80]}}, {"me": {"rank": 1}, "rival": None}]})
+        self.typed("levels", user=self.me, gives={"levels": [{"rival": None}] * 2})
+        self.typed("top", ranking="standings", gives={"entries": [{"scores": [30.5, 2]}, {"scores": [25, 1]}]})
+        self.driver.call("live", standings=True)
+        self.driver.hear({"me": f"1 {self.me} 30.5,2"})
+
     def test_a_clan_s_reward_is_claimed_from_the_inbox(self) -> None:
         self.start_rally({
             "dimensions": ["clan"], "groups": [{"dimension": "clan"}], "windows": RALLY["windows"],

@@ -90,6 +90,15 @@ class Social(Stage):
             same([await refusal(bob.lap('coast', 9)), await refusal(cup.clearLevel('moon'))], [null, 'unknown_level'])
             """, windows=[{"name": "weekly", "every": "week"}], rewards=rewards)
 
+    def test_levels_show_a_rival_and_standings_keep_their_fractions(self) -> None:
+        self.play("""
+            await bob.lap('alps', 80), await ann.lap('alps', 90), await ann.lap('bay', 20)
+            const { levels: [alps, bay] } = await ann.cup.levels({ rival: bob.id })
+            same([alps.me?.rank, alps.rival?.name, alps.rival?.score, bay.rival === null], [2, 'Bob', 80, true])
+            same((await ann.cup.levels()).levels.map(each => each.rival === null), [true, true])
+            same((await cup.top({ ranking: 'standings' })).entries.map(each => each.scores), [[30.5, 2], [25, 1]])
+            """, standings={"points": [25, 18], "levels": [{"value": "bay", "weight": 0.5}]})
+
     def test_a_clan_s_reward_is_claimed_from_the_inbox(self) -> None:
         self.enter_test_project()
         self.play("""

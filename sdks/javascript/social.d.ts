@@ -63,7 +63,7 @@ export class Laurel<Given extends Options = Options> extends Game {
 export interface Leaderboard extends game.Leaderboard {
   /** The user among those they follow, or in one of their circles, with `relativeRank`. Without `limit`, the page has all. */
   friends(user: string, query?: Omit<Query, 'user' | 'radius'> & { circle?: string }): Promise<Page>
-  /** A page of a level select screen, sorted by value. */
+  /** A page of a level select screen: the declared levels and then the others, each sorted by value. */
   levels(query?: LevelQuery): Promise<Paged & { by: string; season: string | null; levels: ListedLevel[] }>
   /** Declares a level, or replaces all its settings. This and the next two calls need the `admin` scope. */
   setLevel(value: string, settings?: LevelSettings, options?: LevelOptions): Promise<Level>
@@ -81,6 +81,8 @@ export interface LevelOptions extends Abortable {
 export interface LevelQuery extends LevelOptions, Paging, Omit<Ranking, 'ranking' | 'dimension' | 'standings'> {
   /** Whose entries are `me`. Default: the signed-in player. */
   user?: string
+  /** A second player, whose entries are `rival`. */
+  rival?: string
   /** Only values that begin with this. */
   prefix?: string
 }
@@ -110,6 +112,7 @@ export interface ListedLevel extends Level {
   players: number
   record: Entry | null
   me: Entry | null
+  rival: Entry | null
 }
 
 export interface Contact extends ProfileFields {

@@ -194,7 +194,10 @@ export class Leaderboard extends internals.Leaderboard {
 
   async levels(query = {}) {
     const page = convert(await list(this.#laurel, this.#levelsPath, { user: this.#laurel.user, ...query }))
-    for (const level of page.levels) level.me ??= null
+    for (const level of page.levels) {
+      level.me ??= null
+      level.rival ??= null
+    }
     return page
   }
 

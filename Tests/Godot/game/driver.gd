@@ -45,7 +45,7 @@ func perform(step: Dictionary) -> Variant:
 	if "attachment" in step:
 		details["attachment"] = Marshalls.base64_to_raw(step.attachment)
 	var ranking := pick(step, ["window", "season", "ranking", "dimension", "standings", "circle"])
-	var query := ranking.merged(pick(step, ["user", "limit", "cursor", "from_rank", "sorted", "min_score", "max_score", "buckets", "ranks", "state"]))
+	var query := ranking.merged(pick(step, ["user", "rival", "limit", "cursor", "from_rank", "sorted", "min_score", "max_score", "buckets", "ranks", "state"]))
 	var updates: Array = step.get("updates", []).map(
 		func(each: Dictionary) -> Dictionary: return {"leaderboard": each.board, "user": each.user, "score": number(each.score)}
 	)

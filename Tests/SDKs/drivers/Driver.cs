@@ -219,7 +219,7 @@ static class Driver
             case "friends": return page = await board.FriendsAsync(user, step.At<string>("circle"), limit, ranking: ranking);
             case "submit": return await board.SubmitAsync(user, scores, details);
             case "top": return await board.TopAsync(ranking: ranking);
-            case "levels": return await board.LevelsAsync(user, limit: limit, cursor: cursor, ranking: ranking);
+            case "levels": return await board.LevelsAsync(user, limit: limit, cursor: cursor, ranking: ranking, rival: step.At<string>("rival"));
             case "rewards": return await board.RewardsAsync(ranking);
             case "result": return await board.ResultAsync(ranking);
             case "set_profile": return await laurel.SetProfileAsync(change);

@@ -233,7 +233,9 @@ struct Driver {
         case "submit":
             return try await board.submit(user: user!, score: Int(step["score"].string!)!, dimensions: ["track": track])
         case "top": return try await board.top(in: ranking)
-        case "levels": return try await board.levels(user: user, limit: limit, cursor: cursor, in: ranking)
+        case "levels":
+            let rival = step["rival"].string
+            return try await board.levels(user: user, rival: rival, limit: limit, cursor: cursor, in: ranking)
         case "rewards": return try await board.rewards(in: ranking)
         case "result": return try await board.result(in: ranking)
         case "set_profile": return try await laurel.setProfile(changes)

@@ -9,6 +9,7 @@ from ._values import Document, Entry, Paging, Score, moment
 
 class LevelQuery(Paging, total=False):
     user: str  # Whose entries are `me`.
+    rival: str  # A second player, whose entries are `rival`.
     window: str
     season: str
     prefix: str
@@ -26,7 +27,7 @@ class LevelSettings(TypedDict, total=False):
 
 @dataclass(frozen=True)
 class ListedLevel:
-    """Only `levels()` gives `players`, `record` and `me`."""
+    """Only `levels()` gives `players`, `record`, `me` and `rival`."""
 
     value: str
     title: str | None
@@ -38,13 +39,14 @@ class ListedLevel:
     players: int
     record: Entry | None
     me: Entry | None
+    rival: Entry | None = None
 
     @classmethod
     def of(cls, row: Document) -> Self:
-        record, me = (Entry.of(row[name]) if row.get(name) else None for name in ("record", "me"))
+        record, me, rival = (Entry.of(row[name]) if row.get(name) else None for name in ("record", "me", "rival"))
         return cls(
             row["value"], row["title"], row["retired"], row.get("min"), row.get("max"), moment(row.get("cleared_at")),
-            row.get("clearing", False), row.get("players", 0), record, me)
+            row.get("clearing", False), row.get("players", 0), record, me, rival)
 
 
 @dataclass(frozen=True)

@@ -18,6 +18,8 @@ namespace Laurel
         public readonly Entry Record;
         /// <summary>The user's entry, without their name.</summary>
         public readonly Entry Me;
+        /// <summary>The entry of the player that was passed as rival, or null.</summary>
+        public readonly Entry Rival;
 
         internal ListedLevel(object json)
         {
@@ -30,6 +32,7 @@ namespace Laurel
             Players = json.RequiredNumber("players");
             Record = json.Get("record") == null ? null : new Entry(json.Get("record"));
             Me = json.Get("me") == null ? null : new Entry(json.Get("me"));
+            Rival = json.Get("rival") == null ? null : new Entry(json.Get("rival"));
         }
     }
 
@@ -54,10 +57,10 @@ namespace Laurel
         /// <summary>A page of levels with their record holders, for a level select screen.</summary>
         public async Task<LevelPage> LevelsAsync(
             string user = null, string prefix = null, string by = null, int limit = 100, string cursor = null, Ranking ranking = null,
-            CancellationToken cancel = default(CancellationToken))
+            CancellationToken cancel = default(CancellationToken), string rival = null)
         {
             var season = new Ranking { Window = ranking?.Window, Season = ranking?.Season, Metadata = ranking?.Metadata ?? false, MaxAgeMs = ranking?.MaxAgeMs };
-            var query = Pair("user", user) + Pair("prefix", prefix) + Pair("by", by) + Pair("limit", limit) + Pair("cursor", cursor);
+            var query = Pair("user", user) + Pair("rival", rival) + Pair("prefix", prefix) + Pair("by", by) + Pair("limit", limit) + Pair("cursor", cursor);
             return new LevelPage(await CallAsync("GET", "levels", Query(season) + query, cancel));
         }
     }

@@ -67,7 +67,7 @@ func friends(user := "", query := {}) -> LaurelPage:
 	return page._bind(self, query.merged({"friends": true, "user": user}))
 
 
-## A page of levels with their record holders, and the entries of the query's "user".
+## A page of levels with their record holders, and the entries of the query's "user" and "rival".
 func levels(query := {}) -> LaurelLevel.List:
 	var response := await _call("GET", "/levels", query.merged({"user": _client.user}))
 	return response._as(LaurelLevel.List, "levels")

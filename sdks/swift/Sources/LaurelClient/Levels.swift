@@ -12,6 +12,8 @@ public struct ListedLevel: Sendable, Hashable {
     public let record: Entry?
     /// The user's entry, without their name.
     public let me: Entry?
+    /// The entry of the player that was passed as `rival`.
+    public let rival: Entry?
 
     init(_ json: JSON) throws {
         value = try required(json["value"].string)
@@ -23,6 +25,7 @@ public struct ListedLevel: Sendable, Hashable {
         players = try required(json["players"].int)
         record = try json["record"].optional(Entry.init)
         me = try json["me"].optional(Entry.init)
+        rival = try json["rival"].optional(Entry.init)
     }
 }
 
@@ -43,10 +46,13 @@ public struct LevelPage: Sendable, Hashable {
 extension Leaderboard {
     /// A page of levels with their record holders, for a level select screen.
     public func levels(
-        user: String? = nil, prefix: String? = nil, by: String? = nil, limit: Int = 100, cursor: String? = nil,
-        in ranking: Ranking = Ranking()
+        user: String? = nil, rival: String? = nil, prefix: String? = nil, by: String? = nil, limit: Int = 100,
+        cursor: String? = nil, in ranking: Ranking = Ranking()
     ) async throws -> LevelPage {
-        let query: Query = [("user", user), ("prefix", prefix), ("by", by), ("limit", "\(limit)"), ("cursor", cursor)]
+        let query: Query = [
+            ("user", user), ("rival", rival), ("prefix", prefix), ("by", by), ("limit", "\(limit)"),
+            ("cursor", cursor),
+        ]
         let season = ranking.query(without: "ranking", "dimension", "standings")
         return try await LevelPage(read("levels", season + query))
     }

@@ -11,6 +11,8 @@ var players: int
 var record: LaurelEntry
 ## The player's entry, without their name, or null.
 var me: LaurelEntry
+## The entry of the query's "rival", or null.
+var rival: LaurelEntry
 
 
 class List:
@@ -23,4 +25,4 @@ class List:
 
 
 func _nested_types() -> Dictionary:
-	return {"record": LaurelEntry, "me": LaurelEntry}
+	return {"record": LaurelEntry, "me": LaurelEntry, "rival": LaurelEntry}

@@ -1,6 +1,8 @@
 """Levels, friends, circles and the inbox. test_rules runs these tests for each client except JavaScript, which has its own."""
 
 import re
+import time
+from datetime import datetime
 from typing import Any
 from urllib.parse import quote
 
@@ -12,6 +14,8 @@ BOARD = "/v1/leaderboards/race"
 BOB = "b/o b"
 ALPS = "a&l ps"
 ON_ALPS = f"track:{ALPS}"
+NOON_MS = int(datetime.fromisoformat("2031-03-05T12:00:00Z").timestamp()) * 1000
+HOUR_MS = 3_600_000
 RALLY = {
     "columns": [{"type": "integer", "order": "asc"}], "dimensions": [{"name": "track", "of": "run"}], "standings": {"by": "sum"},
     "windows": [{"name": "weekly", "every": "week"}],
@@ -138,6 +142,16 @@ class Friends(Stage):
         (kept,) = (self.folder / "server").glob("000000000*")
         self.assertIn("long", kept.read_text())
 
+    def test_a_score_that_was_queued_before_the_leaderboard_s_clear_is_refused(self) -> None:
+        self.create("race", RALLY)
+        self.connect("guest", publishable_key=self.make_key("publishable"))
+        me = self.driver.call("sign_in")["user"]
+        self.driver.call("enqueue", user=me, score="60", dimensions={"track": "bay"}, at=int(time.time() - 60) * 1000)
+        self.assertNotIn("code", self.ask("POST", f"{BOARD}/clear") or {})
+        self.driver.call("enqueue", user=me, score="70", dimensions={"track": "bay"})
+        self.assertEqual(self.driver.call("flush")["count"], 0)
+        self.assertEqual([each["event"] for each in self.driver.events], [f"refused {me} level_cleared", f"sent {me}"])
+
     def test_friends_have_profiles_codes_blocks_and_circles(self) -> None:
         self.start_rally()
         self.driver.call("set_name", name="Mona")
@@ -240,3 +254,44 @@ class LevelManagement(Friends):
         self.assertTrue(self.typed("clear_level", ALPS)["cleared_at"])
         self.typed("top", dimension=ON_ALPS, gives={"entries": []})
         self.typed("clear_level", "nowhere", error="unknown_level")
+
+    def test_results_on_a_level_are_corrected(self) -> None:
+        self.start_rally()
+        for user, track in [(BOB, ALPS), (BOB, "bay"), ("cid", ALPS)]:
+            self.lap(user, track, 70)
+        self.connect("server", key=self.key)
+        for missing in [None, ""]:
+            self.assertEqual(self.driver.call("typed", name="remove_level_entry", arguments=[BOB, missing]).get("status"), 400)
+        self.typed("remove_level_entry", BOB, ON_ALPS)
+        self.typed("levels", user=BOB, gives={"levels": [{"players": 1, "me": None}, {"me": {"rank": 1}}]})
+        self.ask("POST", f"{BOARD}/clock?seconds=1")
+        self.typed("clear_level", ALPS)
+        self.typed("undo_level_clear", ALPS, by="track", gives={"value": ALPS, "clearing": False})
+        self.typed("top", ranking=ON_ALPS, gives={"entries": [{"user": "cid"}]})
+        self.typed("undo_level_clear", ALPS, error="unknown_level")
+        self.typed("clear_level", ALPS)
+        old: Document = {"user": BOB, "score": "60", "dimensions": {"track": ALPS}, "at": NOON_MS - HOUR_MS}
+        self.typed("submit", error="level_cleared", **old)
+        self.typed("submit", despite_clear=True, gives={"levels": [{"rank": 1}]}, **old)
+        self.typed("purge_level", ALPS, gives=True)
+        self.typed("levels", gives={"levels": [{"value": "bay"}]})
+
+    def test_standings_are_described_and_adjusted(self) -> None:
+        rule = {"points": [25, 18], "best": 2, "levels": [{"value": "bay", "weight": 0.5}, {"value": "city", "points": [8]}]}
+        self.start_rally(RALLY | {"standings": rule, "only_declared_levels": True})
+        self.lap(BOB, ALPS, 70)
+        self.connect("server", key=self.key)
+        self.typed("describe", gives={"only_declared_levels": True, "standings": {"by": "points", "best": 2, "levels": [
+            {"value": "bay", "weight": 0.5, "points": None}, {"value": "city", "weight": 1, "points": [8]}]}})
+        self.proxy.faults = ["lose"]
+        bonus = self.typed("add_adjustment", user=BOB, points=1.5, reason="Fastest lap", gives={"user": BOB, "points": 1.5})
+        self.typed("top", ranking="standings", gives={"entries": [{"scores": [26.5, 1]}]})
+        self.ask("POST", f"{BOARD}/clock?seconds=604800")
+        penalty: Document = {"user": BOB, "points": -5, "reason": "Shortcut", "at": NOON_MS + HOUR_MS}
+        self.typed("add_adjustment", error="season_closed", **penalty)
+        self.typed("add_adjustment", force=True, gives={"at": "2031-03-05 13:00:00+00:00"}, **penalty)
+        first = self.typed("adjustments", user=BOB, limit=1, gives={"adjustments": [bonus], "total": 2})
+        self.typed("adjustments", user=BOB, cursor=first["next_cursor"], gives={"adjustments": [{"points": -5}], "next_cursor": None})
+        self.typed("remove_adjustment", bonus["id"], error="season_closed")
+        self.typed("remove_adjustment", bonus["id"], force=True)
+        self.typed("top", ranking="standings", gives={"entries": [{"scores": [20, 1]}]})

@@ -204,6 +204,11 @@ class Game(Reader):
         self.shows(page, "1 ann 1:01.000")
         self.assertEqual(page.locator("laurel-board").get_attribute("ranking"), "scores")
 
+    def test_a_total_keeps_its_fraction(self) -> None:
+        self.create("harbour", CUP | {"standings": {"points": [25], "levels": [{"value": "alps", "weight": 0.125}]}})
+        self.lap("ann", "alps", 61)
+        self.shows(self.open_guide(), "1 ann 3.125 1 level")
+
     def test_a_board_shows_the_standings_of_a_server_that_does_not_know_rankings(self) -> None:
         self.fill()
         page = self.open_guide('rows="1"')

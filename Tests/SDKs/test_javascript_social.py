@@ -31,11 +31,11 @@ const ann = await guest('Ann'), bob = await guest('Bob'), cid = await guest('Cid
 
 
 class Social(Stage):
-    def play(self, script: str, **definition: object) -> None:
+    def play(self, script: str, module: str = "social", **definition: object) -> None:
         self.create("cup", CUP | definition)
         folder = project("javascript")
         given = f"const [url, key, publishableKey] = {[self.proxy.url, self.key, self.make_key('publishable')]}"
-        (folder / "social.mts").write_text(given + START + script)
+        (folder / "social.mts").write_text(given + START.replace("/social", f"/{module}") + script)
         run("tsc", "--strict", "--skipDefaultLibCheck", "--module", "node16", "--target", "es2022", "social.mts", cwd=folder)
         run(*program("javascript", "import './social.mjs'", folder))
 
@@ -98,6 +98,48 @@ class Social(Stage):
             same((await ann.cup.levels()).levels.map(each => each.rival === null), [true, true])
             same((await cup.top({ ranking: 'standings' })).entries.map(each => each.scores), [[30.5, 2], [25, 1]])
             """, standings={"points": [25, 18], "levels": [{"value": "bay", "weight": 0.5}]})
+
+    def test_results_on_a_level_are_corrected(self) -> None:
+        self.play("""
+            await ann.lap('a/b&c', 90), await ann.lap('bay', 20), await bob.lap('a/b&c', 80)
+            for (const missing of [undefined, '']) same(await cup.removeLevelEntry(ann.id, missing!).catch(error => error.status), 400)
+            await cup.removeLevelEntry(ann.id, 'track:a/b&c')
+            same((await ann.cup.levels()).levels.map(each => [each.players, each.me?.score]), [[1, null], [1, 20]])
+            await cup.clearLevel('a/b&c')
+            same((await cup.undoLevelClear('a/b&c', { by: 'track' })).value, 'a/b&c')
+            same(names((await cup.top({ ranking: 'track:a/b&c' })).entries), ['Bob'])
+            same(await refusal(cup.undoLevelClear('a/b&c')), 'unknown_level')
+            await cup.clearLevel('a/b&c')
+            const old = { at: new Date(Date.now() - 3_600_000), dimensions: { track: 'a/b&c' } }
+            same(await refusal(cup.submit('zoe', 60, old)), 'level_cleared')
+            same((await cup.submit('zoe', 60, { ...old, despiteClear: true })).levels[0].rank, 1)
+            same(await cup.purgeLevel('a/b&c'), true)
+            same((await cup.levels()).levels.map(each => each.value), ['bay'])
+            """)
+
+    def test_standings_are_described_and_adjusted(self) -> None:
+        self.enter_test_project()
+        self.proxy.otherwise = lambda seen: (
+            "lose" if "/adjustments" in seen.path and sum("/adjustments" in each.path for each in self.proxy.seen) <= 1 else "pass")
+        rule = {"points": [25, 18], "best": 2, "levels": [{"value": "bay", "weight": 0.5}]}
+        self.play("""
+            await server.request('POST', '/v1/leaderboards/cup/clock?to=2031-03-05T12:00:00Z')
+            const { standings, onlyDeclaredLevels } = await cup.describe()
+            same([onlyDeclaredLevels, standings?.best, standings?.levels?.[0].weight], [true, 2, 0.5])
+            await cup.setLevel('alps'), await ann.lap('alps', 70)
+            const total = async () => (await cup.rank(ann.id, { ranking: 'standings' }))?.score
+            const bonus = await cup.addAdjustment(ann.id, 1.5, 'Fastest lap')
+            same([bonus.points, bonus.reason, await total()], [1.5, 'Fastest lap', 26.5])
+            await server.request('POST', '/v1/leaderboards/cup/clock?seconds=604800')
+            const at = new Date('2031-03-05T13:00:00Z')
+            same(await refusal(cup.addAdjustment(ann.id, -5, 'Shortcut', { at })), 'season_closed')
+            same(new Date((await cup.addAdjustment(ann.id, -5, 'Shortcut', { at, force: true })).at), at)
+            const first = await cup.adjustments({ limit: 1 }), second = await cup.adjustments({ cursor: first.nextCursor! })
+            same([first.total, first.adjustments[0].id, second.adjustments[0].points, second.nextCursor], [2, bonus.id, -5, null])
+            same(await refusal(cup.removeAdjustment(bonus.id)), 'season_closed')
+            await cup.removeAdjustment(bonus.id, { force: true })
+            same(await total(), 20)
+            """, "runs", standings=rule, only_declared_levels=True, windows=[{"name": "weekly", "every": "week"}])
 
     def test_a_clan_s_reward_is_claimed_from_the_inbox(self) -> None:
         self.enter_test_project()

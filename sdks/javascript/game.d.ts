@@ -124,7 +124,17 @@ export interface Definition {
   windows: { name: string }[]
   /** The values of a `run` dimension are levels. */
   dimensions?: { name: string; of: string }[]
-  standings?: { dimension: string; by: 'sum' | 'points'; points?: number[] } | null
+  standings?: {
+    dimension: string
+    by: 'sum' | 'points'
+    points?: number[]
+    /** Only this many of a player's levels count. */
+    best?: number
+    /** The levels that count differently. */
+    levels?: { value: string; weight?: number; points?: number[] }[]
+  } | null
+  /** If true, players can only play levels that are declared or in their dimension's `values`. */
+  onlyDeclaredLevels?: boolean
   /** Absent unless the definition names it. */
   mainRanking?: string
   runs?: {

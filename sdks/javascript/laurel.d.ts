@@ -79,6 +79,8 @@ export interface Details {
   build?: string
   /** The ticket from `startRun`. */
   run?: string
+  /** Enters the score although `at` is before its level's last clear. Needs the `admin` scope. */
+  despiteClear?: boolean
 }
 
 /** Which ranking to read. By default the all-time one. */
@@ -88,7 +90,7 @@ export interface Ranking {
   season?: string
   /**
    * `main`, `scores` (the default), `standings`, `clans`, `cohort`, or a dimension's value such as `track:alps` or `country:NO`.
-   * In the standings, `scores` are a total and a number of levels.
+   * In the standings, `scores` are a total, which can have a fraction, and a number of levels.
    */
   ranking?: string
   /** The older spelling of `ranking: 'track:alps'`. Don't pass both. */
@@ -253,8 +255,8 @@ export interface Queue {
 export interface Queued {
   key: string
   /** The body of the request; null if the record is damaged. */
-  submission: ({ leaderboard: string; user: string; scores: string[]; at: string | null; attachment?: string }
-    & Omit<Details, 'at'>) | null
+  submission: ({ leaderboard: string; user: string; scores: string[]; at: string | null; attachment?: string; despite_clear?: boolean }
+    & Omit<Details, 'at' | 'despiteClear'>) | null
 }
 
 /** Named texts. `write` replaces one as a whole, and returns when it is stored. */

@@ -746,8 +746,9 @@ function claimsOf(token) {
 }
 
 /** @param {string} leaderboard @param {string} user @param {Scores} score @param {Details & {attachment?: string}} details */
-export function submission(leaderboard, user, score, { at, metadata, dimensions, build, attachment, run }) {
-  return { leaderboard, user, scores: [score].flat().map(String), at: at?.toISOString(), metadata, dimensions, build, attachment, run }
+export function submission(leaderboard, user, score, { at, metadata, dimensions, build, attachment, run, despiteClear }) {
+  const scores = [score].flat().map(String)
+  return { leaderboard, user, scores, at: at?.toISOString(), metadata, dimensions, build, attachment, run, despite_clear: despiteClear }
 }
 
 /** @param {Laurel} laurel @param {unknown} body @param {RequestOptions} options */

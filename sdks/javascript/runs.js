@@ -1,5 +1,5 @@
 /*! Apache-2.0 */
-// The full client. It adds verified runs to social.js.
+// The full client. It adds verified runs and adjustments to social.js.
 import * as core from './laurel.js'
 import * as social from './social.js'
 
@@ -113,6 +113,26 @@ class Leaderboard extends internals.Leaderboard {
     this.#watchers.add(watcher)
     read()
     return stop
+  }
+
+  /** @param {Fields} query */
+  async adjustments({ signal, ...query } = {}) {
+    const { next, ...page } = await this.#laurel.request('GET', `${this.#adjustmentsPath}?${search(query)}`, undefined, { signal })
+    return { ...page, nextCursor: next }
+  }
+
+  /** @param {string} user @param {number} points @param {string} reason @param {Fields} options */
+  async addAdjustment(user, points, reason, { at, force, signal, key = randomKey() } = {}) {
+    return this.#laurel.request('POST', `${this.#adjustmentsPath}?${search({ force })}`, { user, points, reason, at }, { signal, key })
+  }
+
+  /** @param {string} id @param {Fields} options */
+  async removeAdjustment(id, { force, signal } = {}) {
+    await this.#laurel.request('DELETE', `${this.#adjustmentsPath}/${segment(id)}?${search({ force })}`, undefined, { signal })
+  }
+
+  get #adjustmentsPath() {
+    return `/v1/leaderboards/${segment(this.id)}/adjustments`
   }
 
   /** @param {string} user @param {AbortSignal} signal @param {string} [cursor] @returns {Promise<RecordedRun[]>} */

@@ -65,12 +65,18 @@ export interface Leaderboard extends game.Leaderboard {
   friends(user: string, query?: Omit<Query, 'user' | 'radius'> & { circle?: string }): Promise<Page>
   /** A page of a level select screen: the declared levels and then the others, each sorted by value. */
   levels(query?: LevelQuery): Promise<Paged & { by: string; season: string | null; levels: ListedLevel[] }>
-  /** Declares a level, or replaces all its settings. This and the next two calls need the `admin` scope. */
+  /** Declares a level, or replaces all its settings. This and the following calls need the `admin` scope. */
   setLevel(value: string, settings?: LevelSettings, options?: LevelOptions): Promise<Level>
   /** Removes the settings, and leaves the scores. */
   unsetLevel(value: string, options?: LevelOptions): Promise<void>
   /** Removes the level's scores from all open rankings, once for each idempotency `key`. */
   clearLevel(value: string, options?: LevelOptions & { key?: string }): Promise<Level>
+  /** Brings back the scores of the last clear, for seven days. Fails with `version_conflict` if the level has new scores. */
+  undoLevelClear(value: string, options?: LevelOptions): Promise<Level>
+  /** Deletes the level and its scores for good, even in closed seasons. Returns false if that continues in the background. */
+  purgeLevel(value: string, options?: LevelOptions): Promise<boolean>
+  /** Removes the user's result on one level, named like `track:alps`. */
+  removeLevelEntry(user: string, ranking: string, options?: Abortable): Promise<void>
 }
 
 export interface LevelOptions extends Abortable {

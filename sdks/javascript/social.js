@@ -178,13 +178,13 @@ export class Laurel extends internals.Laurel {
 
 export class Leaderboard extends internals.Leaderboard {
   #laurel
-  #levelsPath
+  #path
 
   /** @param {Laurel} laurel @param {string} id */
   constructor(laurel, id) {
     super(laurel, id)
     this.#laurel = laurel
-    this.#levelsPath = `/v1/leaderboards/${segment(id)}/levels`
+    this.#path = `/v1/leaderboards/${segment(id)}`
   }
 
   /** @param {string} user @param {Fields} query */
@@ -193,7 +193,7 @@ export class Leaderboard extends internals.Leaderboard {
   }
 
   async levels(query = {}) {
-    const page = convert(await list(this.#laurel, this.#levelsPath, { user: this.#laurel.user, ...query }))
+    const page = convert(await list(this.#laurel, `${this.#path}/levels`, { user: this.#laurel.user, ...query }))
     for (const level of page.levels) {
       level.me ??= null
       level.rival ??= null
@@ -216,9 +216,26 @@ export class Leaderboard extends internals.Leaderboard {
     return convert(await this.#change('POST', `${segment(value)}/clear`, options))
   }
 
+  // This and the next two calls have no key, and so no retries. A repeat would fail, or remove newer scores.
+  /** @param {string} value @param {Fields} options */
+  async undoLevelClear(value, { by, signal } = {}) {
+    return convert(await this.#laurel.request('POST', `${this.#path}/levels/${segment(value)}/undo-clear?${search({ by })}`, undefined, { signal }))
+  }
+
+  /** @param {string} value @param {Fields} options */
+  async purgeLevel(value, { by, signal } = {}) {
+    return !(await this.#laurel.request('DELETE', `${this.#path}/levels/${segment(value)}?${search({ by, purge: true })}`, undefined, { signal }))
+  }
+
+  // A missing ranking is sent too, and refused. Without one, the route would remove the player from all rankings.
+  /** @param {string} user @param {string} ranking @param {Fields} options */
+  async removeLevelEntry(user, ranking, { signal } = {}) {
+    await this.#laurel.request('DELETE', `${this.#path}/entries/${segment(user)}?ranking=${segment(ranking)}`, undefined, { signal })
+  }
+
   /** @param {string} method @param {string} route @param {Fields} options @param {Fields} [body] */
   #change(method, route, { by, signal, key = randomKey() }, body) {
-    return this.#laurel.request(method, `${this.#levelsPath}/${route}?${search({ by })}`, body, { signal, key })
+    return this.#laurel.request(method, `${this.#path}/levels/${route}?${search({ by })}`, body, { signal, key })
   }
 }
 

@@ -229,6 +229,8 @@ class Driver:
         """The calls of ../levels_and_friends.py."""
         name, arguments = step["name"], step["arguments"]
         options = {option: step[option] for option in step.keys() - {"call", "name", "arguments", "board", "score"}}
+        if "at" in options:
+            options["at"] = datetime.fromtimestamp(step["at"] / 1000, UTC)
         if name in ("ghost", "claim_reward"):
             inbox = await use(self.laurel.inbox)
             arguments = (inbox.overtaken if name == "ghost" else inbox.rewards)[-1:]

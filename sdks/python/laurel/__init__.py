@@ -11,6 +11,7 @@ from ._levels import LevelPage, ListedLevel
 from ._queue import AsyncQueue, Queued, QueueOptions
 from ._results import ClaimedPrizes, ErasedPlace, ErasedPlaces, Placing, SeasonResult, SeasonWinners, Winner, Winners
 from ._runs import RecordedRun, RunPage, RunState, RunTicket, RunVerdict
+from ._standings import Adjustment, AdjustmentPage, LevelScoring, StandingsRule
 from ._statistics import Bucket, Distance, Mark, ScorePlace, ScoreRange, Tier, Tiers
 from ._store import DirectoryStore, Store
 from ._strikes import EntryChange, RecordedScore, ScorePage, StrikeOutcome
@@ -18,11 +19,12 @@ from ._tokens import player_token
 from ._values import Entry, LevelPlace, Place, Ranks, Score, Update, WindowPlace
 
 __all__ = [
-    "AsyncLaurel", "AsyncLeaderboard", "AsyncPage", "AsyncQueue", "Bucket", "ClaimableReward", "ClaimedPrizes", "Column", "Definition",
-    "Device", "DirectoryStore", "Distance", "Entry", "EntryChange", "ErasedPlace", "ErasedPlaces", "FieldError", "FriendCode", "Group",
-    "Groups", "InboxPage", "Laurel", "LaurelError", "Leaderboard", "LevelPage", "LevelPlace", "ListedLevel", "LostRank", "Mark",
-    "Overtaking", "Page", "Place", "Placing", "Player", "PlayerCircle", "PlayerPage", "Queue", "QueueOptions", "Queued", "Ranks",
-    "RecordedRun", "RecordedScore", "RunPage", "RunState", "RunTicket", "RunVerdict", "Score", "ScorePage", "ScorePlace", "ScoreRange",
-    "Season", "SeasonResult", "SeasonWinners", "Seasons", "SourceGuest", "Standing", "Store", "StrikeOutcome", "Tier", "Tiers",
-    "Tournament", "TransferCode", "Update", "WindowPlace", "Winner", "Winners", "player_token",
+    "Adjustment", "AdjustmentPage", "AsyncLaurel", "AsyncLeaderboard", "AsyncPage", "AsyncQueue", "Bucket", "ClaimableReward",
+    "ClaimedPrizes", "Column", "Definition", "Device", "DirectoryStore", "Distance", "Entry", "EntryChange", "ErasedPlace", "ErasedPlaces",
+    "FieldError", "FriendCode", "Group", "Groups", "InboxPage", "Laurel", "LaurelError", "Leaderboard", "LevelPage", "LevelPlace",
+    "LevelScoring", "ListedLevel", "LostRank", "Mark", "Overtaking", "Page", "Place", "Placing", "Player", "PlayerCircle", "PlayerPage",
+    "Queue", "QueueOptions", "Queued", "Ranks", "RecordedRun", "RecordedScore", "RunPage", "RunState", "RunTicket", "RunVerdict", "Score",
+    "ScorePage", "ScorePlace", "ScoreRange", "Season", "SeasonResult", "SeasonWinners", "Seasons", "SourceGuest", "Standing",
+    "StandingsRule", "Store", "StrikeOutcome", "Tier", "Tiers", "Tournament", "TransferCode", "Update", "WindowPlace", "Winner", "Winners",
+    "player_token",
 ]

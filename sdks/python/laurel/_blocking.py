@@ -6,6 +6,7 @@ import sys
 import threading
 from collections.abc import AsyncGenerator, Callable, Coroutine, Generator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from datetime import datetime
 from functools import partial
 from typing import Any, Self, TypeVar, Unpack
 
@@ -31,6 +32,7 @@ from ._results import (
 )
 from ._runs import RecordedRun, RunPage, RunQuery, RunTicket, RunVerdict
 from ._session import OnWaiting, Options
+from ._standings import Adjustment, AdjustmentPage, AdjustmentQuery
 from ._statistics import Bounds, Bucket, Mark, RangeQuery, ScorePlace, ScoreRange, TierQuery, Tiers
 from ._strikes import ScorePage, StrikeOptions, StrikeOutcome
 from ._values import (
@@ -46,6 +48,7 @@ from ._values import (
     RankingName,
     Ranks,
     Rows,
+    Score,
     Scores,
     Selection,
     Update,
@@ -372,6 +375,32 @@ class Leaderboard:
     def clear_level(self, value: str, *, by: str | None = None, key: str | None = None) -> ListedLevel:
         """Removes a level's scores from all open rankings, once for each key. Needs the admin scope."""
         return wait(self._board.clear_level(value, by=by, key=key))
+
+    def undo_level_clear(self, value: str, *, by: str | None = None) -> ListedLevel:
+        """Brings back the scores of the last clear, for seven days and unless the level has new ones. Needs the admin scope."""
+        return wait(self._board.undo_level_clear(value, by=by))
+
+    def purge_level(self, value: str, *, by: str | None = None) -> bool:
+        """Deletes a level and all its scores for good. False if that continues in the background. Needs the admin scope."""
+        return wait(self._board.purge_level(value, by=by))
+
+    def remove_level_entry(self, user: str, ranking: str) -> None:
+        """Removes a user's result on one level, named like "track:alps". Needs the admin scope."""
+        wait(self._board.remove_level_entry(user, ranking))
+
+    def adjustments(self, **query: Unpack[AdjustmentQuery]) -> AdjustmentPage:
+        """The bonus and penalty points of the standings, oldest first. Needs the admin scope."""
+        return wait(self._board.adjustments(**query))
+
+    def add_adjustment(
+        self, user: str, points: Score, reason: str, *, at: datetime | None = None, force: bool = False, key: str | None = None,
+    ) -> Adjustment:
+        """Adds to a user's total, once for each key. `force` allows a season that has ended. Needs the admin scope."""
+        return wait(self._board.add_adjustment(user, points, reason, at=at, force=force, key=key))
+
+    def remove_adjustment(self, adjustment_id: str, *, force: bool = False) -> None:
+        """`force` allows a season that has ended. Needs the admin scope."""
+        wait(self._board.remove_adjustment(adjustment_id, force=force))
 
     def attachment(self, user: str, **query: Unpack[RankingName]) -> bytes | None:
         """None if the user has no entry, or the entry has no attachment."""

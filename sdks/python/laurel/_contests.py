@@ -4,6 +4,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Self, TypedDict
 
+from ._standings import StandingsRule
 from ._values import Document, Entry, Scored, moment, scores
 
 
@@ -29,11 +30,16 @@ class Definition:
     windows: list[str]
     entry_count: int
     document: Document  # All fields, as the server wrote them.
+    standings: StandingsRule | None = None
+    only_declared_levels: bool = False
 
     @classmethod
     def of(cls, row: Document) -> Self:
         windows = [window["name"] for window in row["windows"]]
-        return cls(row["id"], row.get("title"), list(map(Column.of, row["columns"])), windows, row["entry_count"], row)
+        standings = StandingsRule.of(row["standings"]) if row.get("standings") else None
+        return cls(
+            row["id"], row.get("title"), list(map(Column.of, row["columns"])), windows, row["entry_count"], row, standings,
+            bool(row.get("only_declared_levels")))
 
 
 @dataclass(frozen=True)

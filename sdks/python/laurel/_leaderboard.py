@@ -4,6 +4,7 @@ import secrets
 from collections.abc import AsyncGenerator, Awaitable, Callable, Mapping, Sequence
 from contextlib import aclosing
 from dataclasses import dataclass, field
+from datetime import UTC, datetime
 from typing import Any, Unpack
 
 from ._contests import Definition, Group, GroupQuery, Groups, Seasons, Tournament
@@ -24,6 +25,7 @@ from ._results import (
 )
 from ._runs import RecordedRun, RunPage, RunQuery, RunTicket, RunVerdict
 from ._session import OnWaiting, Session
+from ._standings import Adjustment, AdjustmentPage, AdjustmentQuery
 from ._statistics import Bounds, Bucket, Mark, RangeQuery, ScorePlace, ScoreRange, TierQuery, Tiers
 from ._strikes import ScorePage, StrikeOptions, StrikeOutcome
 from ._values import (
@@ -39,6 +41,7 @@ from ._values import (
     RankingName,
     Ranks,
     Rows,
+    Score,
     Scores,
     Selection,
     moment,
@@ -131,6 +134,37 @@ class AsyncLeaderboard:
         """Removes a level's scores from all open rankings, once for each key. Needs the admin scope."""
         path = self._path(f"levels/{segment(value)}/clear", {"by": by})
         return ListedLevel.of(await self._session.request("POST", path, key=key or secrets.token_hex(16)))
+
+    async def undo_level_clear(self, value: str, *, by: str | None = None) -> ListedLevel:
+        """Brings back the scores of the last clear, for seven days and unless the level has new ones. Needs the admin scope."""
+        return ListedLevel.of(await self._session.request("POST", self._path(f"levels/{segment(value)}/undo-clear", {"by": by})))
+
+    async def purge_level(self, value: str, *, by: str | None = None) -> bool:
+        """Deletes a level and all its scores for good. False if that continues in the background. Needs the admin scope."""
+        return await self._session.request("DELETE", self._path(f"levels/{segment(value)}", {"by": by, "purge": True})) is None
+
+    async def remove_level_entry(self, user: str, ranking: str) -> None:
+        """Removes a user's result on one level, named like "track:alps". Needs the admin scope."""
+        # None is sent too, and refused. Without a ranking, the route would remove the player from all rankings.
+        await self._session.request("DELETE", self._path(f"entries/{segment(user)}", {"ranking": str(ranking)}))
+
+    async def adjustments(self, **query: Unpack[AdjustmentQuery]) -> AdjustmentPage:
+        """The bonus and penalty points of the standings, oldest first. Needs the admin scope."""
+        return AdjustmentPage.of(await self._read("adjustments", query))
+
+    async def add_adjustment(
+        self, user: str, points: Score, reason: str, *, at: datetime | None = None, force: bool = False, key: str | None = None,
+    ) -> Adjustment:
+        """Adds to a user's total, once for each key. `force` allows a season that has ended. Needs the admin scope."""
+        body: Document = {"user": user, "points": points, "reason": reason}
+        if at:
+            body["at"] = at.astimezone(UTC).isoformat(timespec="milliseconds")
+        path = self._path("adjustments", {"force": force or None})
+        return Adjustment.of(await self._session.request("POST", path, body, key=key or secrets.token_hex(16)))
+
+    async def remove_adjustment(self, adjustment_id: str, *, force: bool = False) -> None:
+        """`force` allows a season that has ended. Needs the admin scope."""
+        await self._session.request("DELETE", self._path(f"adjustments/{segment(adjustment_id)}", {"force": force or None}))
 
     async def attachment(self, user: str, **query: Unpack[RankingName]) -> bytes | None:
         """None if the user has no entry, or the entry has no attachment."""

@@ -20,6 +20,7 @@ class BatchDetails(TypedDict, total=False):
     dimensions: Mapping[str, str]
     build: str  # The version of the game, which a leaderboard can refuse.
     run: str  # The ticket from `start_run`.
+    despite_clear: bool  # Enters the score although `at` is before its level's last clear. Needs the admin scope.
 
 
 class Details(BatchDetails, total=False):

@@ -6,6 +6,8 @@ var id: String
 var title: String
 var entry_count: int
 var columns: Array[Column]
+## If true, players can only play levels that are declared or in their dimension's values.
+var only_declared_levels: bool
 
 
 class Column:

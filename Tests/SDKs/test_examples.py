@@ -195,6 +195,10 @@ class Documents(Reader):
             ticket = self.ask("POST", "/v1/leaderboards/glide/runs", {"user": "bob"})["ticket"]
             score = {"leaderboard": "glide", "user": "bob", "score": 1, "run": ticket, "attachment": "Z2hvc3QK"}
             self.proxy.names["RUN_ID"] = self.ask("POST", "/v1/scores/update", score)["run"]
+        if route.endswith("/levels"):
+            self.ask("POST", "/v1/scores/update", {"leaderboard": "cup", "user": "ann", "score": 100, "dimensions": {"track": "alps"}})
+        if "{adjustment}" in route:
+            self.proxy.names["ADJUSTMENT_ID"] = self.ask("GET", "/v1/leaderboards/cup/adjustments")["adjustments"][0]["id"]
         if "/receipts/" in route:
             self.ask("POST", "/v1/scores/update", {"leaderboard": "race", "user": "ann", "score": 1}, {"Idempotency-Key": "run-17"})
         # Ann claims silver behind a cheater, whose ban then earns her gold.

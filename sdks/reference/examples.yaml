@@ -119,11 +119,30 @@ Levels:
     body: {title: The Alps, max: 5000}
   listLevels:
     id: cup
-    query: user=ann
+    query: user=ann&rival=bob
   clearLevel:
     id: cup
+  undoLevelClear:
+    id: cup
+    javascript: await laurel.leaderboard('cup').undoLevelClear('alps')
+    python: laurel.leaderboard("cup").undo_level_clear("alps")
   unsetLevel:
     id: cup
+Adjustments:
+  addAdjustment:
+    id: cup
+    body: {user: ann, points: 1.5, reason: Fastest lap}
+    javascript: const { id } = await laurel.leaderboard('cup').addAdjustment('ann', 1.5, 'Fastest lap')
+    python: adjustment = laurel.leaderboard("cup").add_adjustment("ann", 1.5, "Fastest lap")
+  listAdjustments:
+    id: cup
+    query: user=ann
+    javascript: "const { adjustments } = await laurel.leaderboard('cup').adjustments({ user: 'ann' })"
+    python: adjustments = laurel.leaderboard("cup").adjustments(user="ann").adjustments
+  removeAdjustment:
+    id: cup
+    javascript: await laurel.leaderboard('cup').removeAdjustment('ADJUSTMENT_ID')
+    python: laurel.leaderboard("cup").remove_adjustment("ADJUSTMENT_ID")
 Groups:
   joinGroup:
     id: cup

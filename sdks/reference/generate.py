@@ -15,7 +15,7 @@ HERE = Path(__file__).resolve().parent
 API: Node = yaml.load((HERE / "../../docs/openapi.yaml").read_text(), yaml.CSafeLoader)
 NAMES = {"level": "alps",
          "id": "race", "user": "ann", "slug": "race", "replay": "REPLAY_ID", "score": "SCORE_ID", "key": "run-17", "group": "owls",
-         "other": "bob", "circle": "CIRCLE_ID", "run": "RUN_ID"}
+         "other": "bob", "circle": "CIRCLE_ID", "run": "RUN_ID", "adjustment": "ADJUSTMENT_ID"}
 BOUNDS = {"minimum": "Minimum {}.", "maximum": "Maximum {}.", "maxItems": "Up to {} items.", "default": "Default `{}`."}
 
 

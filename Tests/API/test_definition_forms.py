@@ -164,7 +164,7 @@ class DefinitionForms(Stage):
         self.configure(time_zone="Asia/Tokyo")
         for template, board in (("time-trial", "time-trial"), ("weekly-league", "league"), ("clan-war", "clan-war")):
             self.open(f"define?template={template}")
-            self.save({"believable": "0:00.010" if board == "time-trial" else "1000"})
+            self.save({"believable": "0:00.010", "dimensions-0-values": "oval"} if board == "time-trial" else {"believable": "1000"})
             self.submit(board, "ann", 70)
             self.submit(board, "ann", 40)
             self.assertEqual(self.scores(board), {"ann": 40 if board == "time-trial" else 110})

@@ -67,3 +67,13 @@ class DefinitionsFile(BoardTest):
         self.start("moved", windows=[DAY, WEEK], runs={"seed": "season"})
         self.assertEqual(self.differences(windows=[DAY, WEEK], runs={"seed": "season", "window": "week"})[-1],
                          "This changes the running season's seed, and revokes the tickets in play.")
+
+    def test_declared_levels_belong_to_the_file(self):
+        tracks = [{"name": "track", "of": "run"}]
+        self.start("declared", dimensions=tracks)
+        self.do("PUT /levels/bay", {})
+        levels = [{"value": "alps", "title": "The Alps", "min": 5}]
+        self.assertEqual(self.differences(dimensions=tracks, levels=levels), ["level alps: new"])
+        self.laurel("boards", "apply", dimensions=tracks, levels=levels)
+        self.assertEqual(self.differences(dimensions=tracks, levels=levels), [])
+        self.assertEqual([(level["value"], level.get("min")) for level in self.do("GET /levels")["levels"]], [("alps", 5), ("bay", None)])

@@ -83,7 +83,8 @@ class LevelPages(DisplayTest):
         reward = {"rewards": "0,1", "rewards-0-name": "gold", "rewards-0-rank": "1", "rewards-1-name": "cup", "rewards-1-rank": "3",
                   "rewards-1-dimension": "overall"}
         self.browse(Form("POST", f"{HOME}/define", reward | {
-            "template": "time-trial", "dimensions-0-name": "stage", "standings-0-by": "yes", "standings-0-points": "10, 6"}))
+            "template": "time-trial", "dimensions-0-name": "stage", "dimensions-0-values": "one",
+            "standings-0-by": "yes", "standings-0-points": "10, 6"}))
         self.assertEqual(self.response.status, 303)
         self.assertEqual(self.post(f"{HOME}/leaderboards/time-trial/definition", {"title": "Rally"}), 303)
         stored = self.do("GET", "/v1/leaderboards/time-trial")

@@ -41,6 +41,7 @@ WRITES = [
     ("DELETE /v1/circles/{circle}/members/{user}", None), ("PUT /v1/circles/{circle}/members/{user}", None),
     ("POST /v1/players/{user}/circles", {"invitation_code": "{invitation_code}"}),
     ("DELETE /v1/players/{user}/name", None),
+    (f"POST {BOARD}/adjustments", {"user": "{user}", "points": 1, "reason": "Pole"}),
     (f"PUT {BOARD}/hidden/{{user}}", None), (f"DELETE {BOARD}/hidden/{{user}}", None),
     ("PUT /v1/hidden/{user}", None), ("DELETE /v1/hidden/{user}", None), (f"DELETE {BOARD}/entries/{{user}}", None),
     ("PUT /v1/blocked/{user}", None), ("DELETE /v1/blocked/{user}", None), ("POST /v1/players/{user}/source", {"action": "unblock"}),
@@ -107,7 +108,7 @@ class LinkedAccounts(GuestTest):
         self.assertEqual(NAMING - {request.split("?")[0] for request, _ in WRITES} - INDIRECT, set(reads))
         self.assertGreater(len(reads), 15)
         self.create("all", **WEEKLY, columns=SUM, dimensions=["clan", {"name": "track", "of": "run"}],
-                    groups=[{"dimension": "clan"}], tournament={"attempts": 20},
+                    groups=[{"dimension": "clan"}], tournament={"attempts": 20}, standings={},
                     rewards=[{"name": "gold", "rank": 1}, {"name": "silver", "rank": 2}])
         self.node.on("all", "PUT /rules", {"rules": [{"rule": "beyond", "score": 4}]})
         self.configure(public_boards=[{"slug": "all", "leaderboard": "all"}])
@@ -128,6 +129,7 @@ class LinkedAccounts(GuestTest):
                       key=guest["token"], once="once")
         self.node.catch_up("feed")
         self.assertEqual(len(self.node.on("all", f"GET /scores/{user}")["scores"]), 3)
+        self.node.on("all", "POST /adjustments", {"user": user, "points": 2, "reason": "Fastest lap"})
         circle = self.node.ask("POST", "/v1/circles", {"name": "Office", "owner": "pal"})
         values |= {"other": "pal", "circle": circle["id"], "invitation_code": circle["invitation_code"],
                    "friend_code": self.node.ask("POST", "/v1/players/pal/friend-code")["friend_code"]}

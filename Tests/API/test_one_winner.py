@@ -45,7 +45,8 @@ class OneWinner(DisplayTest):
 
     def define(self, template):
         self.board, self.path = template, f"/v1/leaderboards/{template}"
-        self.assertEqual(self.post(f"{HOME}/define?template={template}", {"id": template}), 303)
+        tracks = {"dimensions-0-values": "alps, bay, sprint"} if template == "time-trial" else {}
+        self.assertEqual(self.post(f"{HOME}/define?template={template}", {"id": template} | tracks), 303)
         self.game = self.do("GET", self.path)
         self.levels = [each["name"] for each in self.game["dimensions"] if isinstance(each, dict) and each["of"] == "run"]
         self.clock(3, "10:00")

@@ -15,6 +15,7 @@ from processes import run
 from waiting import PATIENCE, eventually
 
 TEMPLATES = {"time-trial": "time-trial", "weekly-league": "league", "clan-war": "clan-war"}
+TRACKS = {"time-trial": {"dimensions-0-values": "oval, alps"}}
 PACE = {"rule": "pace", "scores": 2000, "seconds": 86400, "then": "hide"}
 FENCES = {"JavaScript": "javascript", "Godot": "gdscript", "Unity": "csharp", "Swift": "swift", "Python": "python"}
 
@@ -29,7 +30,7 @@ class Templates(AccountPagesTest):
         self.key = self.ask("POST", f"/admin/v1/projects/{self.project}/keys", {"name": "test", "scopes": ["read", "admin"]})["key"]
 
     def define(self, template: str, **fields: str) -> None:
-        response = self.owner.submit(f"{self.home}/define?template={template}", **fields)
+        response = self.owner.submit(f"{self.home}/define?template={template}", **fields | TRACKS.get(template, {}))
         self.assertEqual(response.status, 303, re.findall('class="error".*?</p>', response.text))
 
     def read(self, path: str) -> Document:
@@ -59,7 +60,7 @@ class Templates(AccountPagesTest):
         for template, field, texts in (("time-trial", "believable", ("", "45", "fast", "0:99")),
                                        ("clan-war", "believable", ("0", "-5", "1:00")), ("clan-war", "daily", ("0", "10001"))):
             for text in texts:
-                page = self.owner.submit(f"{self.home}/define?template={template}", **{field: text})
+                page = self.owner.submit(f"{self.home}/define?template={template}", **{field: text} | TRACKS.get(template, {}))
                 self.assertEqual((page.status, find(r'name="(\w+)"[^>]*aria-invalid', page)), (422, field), text)
         self.define("time-trial", believable="1:05.25")
         self.owner.submit(f"{self.home}/define?copy=time-trial", id="copy")
@@ -76,6 +77,15 @@ class Templates(AccountPagesTest):
         self.assertIsNone(self.score(cheat, "time-trial", 1, track="oval"))
         self.assertIsNone(self.score(honest, "time-trial", 60_000, track="oval"))
         self.assertEqual([self.visible("time-trial", query) for query in ("", "dimension=track:oval")], [[60_000]] * 2)
+
+    def test_a_time_trial_asks_for_its_tracks_and_a_copy_keeps_them(self) -> None:
+        page = self.owner.submit(f"{self.home}/define?template=time-trial")
+        self.assertEqual((page.status, find(r'name="([\w-]+)"[^>]*aria-invalid', page)), (422, "dimensions-0-values"))
+        self.define("time-trial")
+        self.assertEqual(self.score(self.guest(), "time-trial", 60_000, track="mine"), "invalid_value")
+        self.ask("PUT", "/v1/leaderboards/time-trial/levels/bay", {"title": "The Bay", "min": 20_000})
+        self.assertEqual(self.owner.submit(f"{self.home}/define?copy=time-trial", id="copy").status, 303)
+        self.assertEqual(self.read("copy/levels")["levels"], self.read("time-trial/levels")["levels"])
 
     def test_a_guest_cant_subtract_inflate_or_loop_a_sum(self) -> None:
         self.define("weekly-league")
@@ -112,7 +122,7 @@ class Templates(AccountPagesTest):
             self.define(template, believable=best)
             dashboard.goto(f"{url}{self.home}/start?leaderboard={board}")
             self.assertEqual([paste(dashboard, game)["rank"] for _ in range(2)], [1, 1])
-        self.assertEqual(self.visible("time-trial", "dimension=track:example"), [360_000])
+        self.assertEqual(self.visible("time-trial", "dimension=track:alps"), [360_000])
         self.assertEqual(self.visible("league", "dimension=cohort:1"), [240])
         self.assertEqual(self.read("clan-war/groups/example")["score"], 50)
 

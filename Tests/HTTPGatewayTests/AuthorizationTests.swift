@@ -199,6 +199,12 @@ extension Route: CustomTestStringConvertible {
         Row(method: .put, path: "/v1/leaderboards/race/levels/a", needs: .admin, body: "{}", success: 404),
         Row(method: .delete, path: "/v1/leaderboards/race/levels/a", needs: .admin, success: 404),
         Row(method: .post, path: "/v1/leaderboards/race/levels/a/clear", needs: .admin, success: 404),
+        Row(method: .post, path: "/v1/leaderboards/race/levels/a/undo-clear", needs: .admin, success: 404),
+        Row(method: .get, path: "/v1/leaderboards/race/adjustments", needs: .admin, success: 404),
+        Row(
+            method: .post, path: "/v1/leaderboards/race/adjustments", needs: .admin,
+            body: #"{"user":"ann","points":1,"reason":"Pole"}"#, success: 404),
+        Row(method: .delete, path: "/v1/leaderboards/race/adjustments/adj_1", needs: .admin, success: 404),
         Row(method: .post, path: "/v1/leaderboards/race/runs", needs: .write, body: #"{"user":"ann"}"#, success: 404),
         Row(method: .get, path: "/v1/leaderboards/race/runs", needs: .admin, success: 404),
         Row(method: .get, path: "/v1/leaderboards/race/runs/run_0000000000000001", needs: .admin, success: 404),

@@ -39,7 +39,7 @@ extension FakeService {
                 return NameLookup()
             }
         case is StrikesQuestion: answer = try await describe(question.key).map { _ in [PlayerScore]() }
-        case is LevelsQuestion, is RunsQuestion, is RunQuestion, is WinnersQuestion:
+        case is LevelsQuestion, is RunsQuestion, is RunQuestion, is WinnersQuestion, is AdjustmentsQuestion:
             throw await noContest(in: question.key)
         case is ReceiptQuestion, is ResultQuestion, is ErasedPlacesQuestion, is RewardQuestion, is GroupQuestion:
             throw await noContest(in: question.key)
@@ -148,7 +148,7 @@ extension FakeService {
             answer = Positioned(answers.compactMap { try? $0.outcome.get() }, at: answers[0].position)
         case is TournamentRequest, is ClaimRequest, is ClaimUpgradeRequest, is ConfirmationRequest,
             is MembershipRequest, is LevelSettingsRequest, is LevelClearRequest, is LevelEntriesRequest,
-            is StartRunRequest:
+            is StartRunRequest, is AdjustmentRequest, is AdjustmentRemoval:
             throw await noContest(in: change.key)
         default: preconditionFailure("the stand-in does not know \(Change.self)")
         }

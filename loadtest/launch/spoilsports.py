@@ -23,6 +23,9 @@ from ports import free_ports
 from visitors import Visitor
 from waiting import eventually
 
+# The harder case: players may make their own tracks.
+OWN_TRACKS = {"only_declared_levels": "no"}
+
 
 def is_known(key: str, port: int) -> bool:
     with contextlib.closing(HTTPClient(port)) as client:
@@ -38,7 +41,7 @@ def make_game(server: OneNode, studio: str, *scopes: str) -> str:
     for template in ("time-trial", "clan-war"):
         path = f"/p/{project}/define"
         forms = Page(path, operator.get(f"{path}?template={template}").text).forms.values()
-        response = operator.send(next(form for form in forms if form.path == path))
+        response = operator.send(next(form for form in forms if form.path == path).having(OWN_TRACKS if template == "time-trial" else {}))
         assert response.status == 303, response.text
     server.administer(f"PATCH /projects/{project}/settings", {"public_boards": [{"slug": studio, "leaderboard": "time-trial"}]})
     key = str(server.administer(f"POST /projects/{project}/keys", {"name": "load", "scopes": scopes})["key"])

@@ -1,0 +1,141 @@
+"""A correction changes one level, and whatever depends on that level follows."""
+
+import base64
+
+from restartable import DAY, BoardTest
+from visitors import Visitor
+
+SUM = [{"type": "integer", "operator": "sum"}]
+LEAGUE = {"windows": [{"name": "day", "every": "day"}], "dimensions": [{"name": "round", "of": "run"}], "standings": {"by": "sum"}}
+
+
+class Corrections(BoardTest):
+    def start(self, board, **definition):
+        self.board = board
+        self.create(board, now="2031-03-03T12:00:00Z", **LEAGUE | definition)
+        for user, level, score in (("ann", "a", 10), ("bob", "a", 7), ("ann", "b", 30), ("bob", "b", 20), ("cid", "b", 20)):
+            self.enter(user, level, score)
+
+    def enter(self, user, level, score, **more):
+        answer = self.submit(self.board, user, score, dimensions={"round": level}, **more)
+        self.assertNotIn("code", answer)
+        return answer
+
+    def table(self, **query):
+        return {entry["user"]: entry["scores"][0] for entry in self.do("GET /top", ranking="standings", **query)["entries"]}
+
+    def state(self):
+        rankings = ("scores", "standings", "round:a", "round:b")
+        return [self.do("GET /top", ranking=ranking, window=window, metadata="true")["entries"]
+                for ranking in rankings for window in (None, "day")]
+
+    def assert_lasts(self):
+        before = self.state()
+        for orderly in (False, True):
+            self.node.restart(orderly=orderly)
+            self.assertEqual(self.state(), before)
+
+    def code(self, request, **query):
+        return self.node.on(self.board, request, **query).get("code")
+
+    def strike(self, user, score):
+        self.node.catch_up("feed")
+        (found,) = (each for each in self.do(f"GET /scores/{user}")["scores"] if each["score"] == score)
+        self.do(f"PUT /strikes/{found['id']}")
+
+    def test_set_replaces_one_share_of_a_sum(self):
+        self.start("sum", columns=SUM)
+        self.assertEqual(self.enter("ann", "a", 4, operator="set")["score"], 34)
+        for query in ({}, {"window": "day"}):
+            self.assertEqual(self.scores("sum", **query), {"ann": 34, "bob": 27, "cid": 20})
+            self.assertEqual(self.table(**query), {"ann": 34, "bob": 27, "cid": 20})
+        self.assert_lasts()
+
+    def test_set_lets_the_best_of_another_level_lead(self):
+        self.start("best")
+        self.enter("ann", "b", 5, operator="set")
+        self.assertEqual((self.scores("best")["ann"], self.scores("best", ranking="round:b")["ann"]), (10, 5))
+        self.assert_lasts()
+
+    def test_strikes_and_rerankings_know_what_was_set(self):
+        self.start("history", columns=SUM)
+        self.enter("ann", "a", 4, operator="set")
+        self.enter("ann", "b", 1)
+        self.strike("ann", 1)
+        self.assertEqual(self.scores("history")["ann"], 34)
+        replay = self.do("POST /replays", {"definition": {"tie": "last"}})["id"]
+        self.node.catch_up()
+        self.do(f"POST /replays/{replay}/adopt")
+        self.assertEqual(self.scores("history")["ann"], 34)
+        self.strike("ann", 4)
+        self.assertEqual((self.scores("history")["ann"], self.scores("history", ranking="round:a")["ann"]), (40, 10))
+
+    def test_one_entry_is_removed(self):
+        self.start("removed", columns=SUM)
+        self.do("DELETE /entries/ann", ranking="round:b")
+        self.assertEqual(self.scores("removed"), {"bob": 27, "cid": 20, "ann": 10})
+        self.assertEqual(self.scores("removed", ranking="round:b", window="day"), {"bob": 20, "cid": 20})
+        self.assertEqual([self.code("DELETE /entries/ann", ranking=each) for each in ("round:b", "round:none", "standings")],
+                         ["unknown_user", "unknown_user", "invalid_parameter"])
+        self.enter("ann", "b", 2)
+        self.enter("ann", "b", 3)
+        self.strike("ann", 3)
+        self.assertEqual(self.scores("removed")["ann"], 12)
+        self.assert_lasts()
+
+    def test_an_undo_brings_back_ties_metadata_and_attachments(self):
+        for board, definition in {"first": {}, "last": {"tie": "last"}, "added": {"columns": SUM}}.items():
+            with self.subTest(board):
+                self.start(board, **definition)
+                self.enter("dan", "b", 20, metadata={"car": 7}, attachment=base64.b64encode(b'{"ghost":1}').decode())
+                before = self.state()
+                self.do("POST /levels/b/clear")
+                self.assertEqual(self.scores(board), {"ann": 10, "bob": 7})
+                self.assert_lasts()
+                self.do("POST /levels/b/undo-clear")
+                self.assertEqual(self.state(), before)
+                self.assertEqual(self.do("GET /entries/dan/attachment", ranking="round:b"), {"ghost": 1})
+                self.assertEqual(self.code("POST /levels/b/undo-clear"), "unknown_level")
+                self.assert_lasts()
+
+    def test_an_undo_brings_back_nobody_who_was_erased_or_removed(self):
+        self.start("gone")
+        self.enter("eve", "b", 50)
+        self.do("POST /levels/b/clear")
+        self.erase("eve")
+        self.do("DELETE /entries/cid")
+        self.do("POST /levels/b/undo-clear")
+        self.assertEqual(self.scores("gone", ranking="round:b"), {"ann": 30, "bob": 20})
+
+    def test_a_corrected_round_follows_a_clear(self):
+        self.start("corrected")
+        self.do("POST /levels/b/clear")
+        old = {"at": "2031-03-03T11:00:00Z", "dimensions": {"round": "b"}}
+        self.assertEqual(self.submit("corrected", "bob", 25, **old)["code"], "level_cleared")
+        score = {"leaderboard": "corrected", "user": "bob", "score": 25, "despite_clear": True, **old}
+        writer = self.node.make_key("play", "write")
+        self.assertEqual(self.node.ask("POST", "/v1/scores/update", score, key=writer)["status"], 403)
+        self.assertTrue(self.node.ask("POST", "/v1/scores/update", score)["accepted"])
+        self.assertEqual(self.code("POST /levels/b/undo-clear"), "version_conflict")
+        self.assertEqual(self.table(), {"bob": 32, "ann": 10})
+
+    def test_a_purge_reaches_closed_seasons(self):
+        self.start("purged")
+        self.do("PUT /levels/b", {"title": "Rude"})
+        self.next_day()
+        self.do("DELETE /levels/b", purge="true")
+        self.assertEqual([level["value"] for level in self.do("GET /levels")["levels"]], ["a"])
+        self.assertEqual([self.table(), self.table(**DAY)], [{"ann": 10, "bob": 7}] * 2)
+        self.assertEqual(self.code("POST /levels/b/undo-clear"), "unknown_level")
+        self.assert_lasts()
+
+    def test_the_dashboard_removes_undoes_and_purges(self):
+        self.start("shown")
+        visitor = Visitor(self.node.admin)
+        visitor.post("/sign-in", token=self.node.laureld.secret("operator.key"))
+        self.assertIn("Remove…", visitor.get("/p/play/player?user=cid").text)
+        editor = "/p/play/leaderboards/shown/level?dimension=round&value=b"
+        for fields, left in (({"do": "remove", "user": "cid"}, ["ann", "bob"]), ({"do": "clear", "name": "shown"}, []),
+                             ({"do": "undo-clear"}, ["ann", "bob"]), ({"do": "purge", "name": "shown"}, [])):
+            self.assertEqual(visitor.submit(editor, **fields).status, 303, fields)
+            self.assertEqual(list(self.scores("shown", ranking="round:b")), left)

@@ -1,6 +1,6 @@
 import Leaderboards
 package import NodeCalls
-package import ShardModel
+import ShardModel
 
 extension LeaderboardActions {
     /// Gives a player bonus or penalty points in the standings.

@@ -29,7 +29,7 @@ extension GatewayResponder {
 
     private func adjustments(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
         var (key, season, user) = (try inquiry.key(match), try query.season(), try query.user())
-        let list = listName(key, season, query) + "\nadjustments\n" + base64URL(user ?? [])
+        let list = listName(key, season, query) + "\nadjustments\n" + (query[.user] ?? "")
         let rows = try query.rows(of: list, limit: query.listLimit(), season: &season.season)
         let page = try await service.adjustments(
             of: key, season, user: user, offset: rows.lowerBound, limit: rows.count)

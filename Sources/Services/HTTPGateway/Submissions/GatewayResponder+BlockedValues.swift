@@ -1,4 +1,5 @@
 import ControlPlane
+import Formats
 import Leaderboards
 import NameRules
 import NodeCalls

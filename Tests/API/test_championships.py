@@ -59,7 +59,7 @@ class Championships(BoardTest):
         penalty = self.adjust("ann", -2.5, once="first")
         self.assertEqual(self.adjust("ann", -2.5, once="first")["id"], penalty["id"])
         self.adjust("dan", 1)
-        self.assertEqual([self.adjust("nobody", 1)["code"], self.adjust("ann", 0)["code"]], ["unknown_user", "invalid_value"])
+        self.assertEqual([self.adjust("nobody", 1)["code"], self.adjust("ann", 0)["code"]], ["unknown_user", "invalid_definition"])
         for orderly in (False, True):
             self.assertEqual([self.table(), self.table(window="day")], [[("bob", 19), ("ann", 18.5), ("cid", 17), ("dan", 1)]] * 2)
             self.node.restart(orderly=orderly)
@@ -94,7 +94,7 @@ class Championships(BoardTest):
 
     def test_the_dashboard_adds_and_removes_points(self):
         self.start("shown", {"points": [9, 6, 4], "best": 2, "levels": [{"value": "spa", "weight": 0.5}]})
-        visitor, page = Visitor(self.node.admin), "/p/play/leaderboards/shown"
+        visitor, page = Visitor(self.node.laureld.port("admin")), "/p/play/leaderboards/shown"
         visitor.post("/sign-in", token=self.node.laureld.secret("operator.key"))
         rule = self.do("GET")["standings"]
         self.assertEqual(visitor.submit(f"{page}/definition", title="Cup").status, 303)

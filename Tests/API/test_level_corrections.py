@@ -26,7 +26,7 @@ class Corrections(BoardTest):
 
     def state(self):
         rankings = ("scores", "standings", "round:a", "round:b")
-        return [self.do("GET /top", ranking=ranking, window=window, metadata="true")["entries"]
+        return [[entry | {"attachment_bytes": None} for entry in self.do("GET /top", ranking=ranking, window=window, metadata="true")["entries"]]
                 for ranking in rankings for window in (None, "day")]
 
     def assert_lasts(self):
@@ -63,7 +63,7 @@ class Corrections(BoardTest):
         self.enter("ann", "b", 1)
         self.strike("ann", 1)
         self.assertEqual(self.scores("history")["ann"], 34)
-        replay = self.do("POST /replays", {"definition": {"tie": "last"}})["id"]
+        replay = self.do("POST /replays", {"tie": "last"})["id"]
         self.node.catch_up()
         self.do(f"POST /replays/{replay}/adopt")
         self.assertEqual(self.scores("history")["ann"], 34)
@@ -107,6 +107,15 @@ class Corrections(BoardTest):
         self.do("POST /levels/b/undo-clear")
         self.assertEqual(self.scores("gone", ranking="round:b"), {"ann": 30, "bob": 20})
 
+    def test_an_undo_brings_back_no_struck_score(self):
+        self.start("struck")
+        self.enter("ann", "b", 25)
+        self.do("POST /levels/b/clear")
+        self.strike("ann", 25)
+        self.strike("cid", 20)
+        self.do("POST /levels/b/undo-clear")
+        self.assertEqual(self.scores("struck", ranking="round:b"), {"ann": 30, "bob": 20})
+
     def test_a_corrected_round_follows_a_clear(self):
         self.start("corrected")
         self.do("POST /levels/b/clear")
@@ -131,7 +140,7 @@ class Corrections(BoardTest):
 
     def test_the_dashboard_removes_undoes_and_purges(self):
         self.start("shown")
-        visitor = Visitor(self.node.admin)
+        visitor = Visitor(self.node.laureld.port("admin"))
         visitor.post("/sign-in", token=self.node.laureld.secret("operator.key"))
         self.assertIn("Remove…", visitor.get("/p/play/player?user=cid").text)
         editor = "/p/play/leaderboards/shown/level?dimension=round&value=b"

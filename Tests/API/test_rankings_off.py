@@ -17,7 +17,7 @@ class RankingsOff(BoardTest):
 
     def entries(self):
         self.node.catch_up("due_work", "meters")
-        return self.node.administer("GET", "/projects/play/usage")["now"]["entries"]
+        return self.node.administer("GET", "/projects/play/usage", None)["now"]["entries"]
 
     def code(self, request, **query):
         return self.node.on(self.board, request, **query).get("code")
@@ -70,7 +70,7 @@ class RankingsOff(BoardTest):
 
     def test_the_dashboard_works_without_them(self):
         self.start("shown", BOTH)
-        visitor = Visitor(self.node.admin)
+        visitor = Visitor(self.node.laureld.port("admin"))
         visitor.post("/sign-in", token=self.node.laureld.secret("operator.key"))
         for path in ("", "/leaderboards", "/player?user=bob", *(f"/leaderboards/shown{rest}" for rest in (
                 "", "/end", "/display", "/levels", "/contest", "?ranking=track:alps"))):

@@ -36,8 +36,15 @@ struct ClearedEntries {
         log(.returnAttachments, of: user, in: level, &record)
     }
 
-    func drop(_ user: [UInt8], in level: Leaderboard, _ record: inout RecordBuilder) {
-        if level.clearedPlayer(user) != nil { log(.drop, of: user, in: level, &record) }
+    /// Drops a player's entries if an undo could bring a struck score back with them.
+    func drop(_ user: [UInt8], ifKeeping score: RecordedScore, in level: Leaderboard, _ record: inout RecordBuilder) {
+        guard let kept = level.clearedPlayer(user), let clear = level.clearedEntries,
+            score.receivedAt <= clear.clearedAt
+        else { return }
+        let isOneScore = level.form.definition.columns.allSatisfy { $0.operator == .best }
+        if !isOneScore || kept.entries.contains(where: { $0.entry.at == score.at }) {
+            log(.drop, of: user, in: level, &record)
+        }
     }
 
     /// Returns true once nothing is kept any longer.

@@ -69,8 +69,7 @@ package struct Striking {
         let undone = whole.strikeResults(of: user).first { $0.subject.score.id == target.id }?.changes ?? []
         shard.carryOut(StrikeOperation(leaderboard: whole.number, result: result), into: &record)
         if command.isStriking {
-            // The undo of a clear would bring the score back.
-            for level in owners.dropFirst() { shard.clearedEntries.drop(user, in: level, &record) }
+            for level in owners.dropFirst() { shard.clearedEntries.drop(user, ifKeeping: target, in: level, &record) }
             let struck = Set(whole.strikes(of: user).map(\.score.id))
             let others = (command.scores + watch.scores).filter { !struck.contains($0.id) }
             shard.reviews.passOnReviews(of: target, among: others, by: user, in: whole, &record)

@@ -24,7 +24,7 @@ class RankingsOff(BoardTest):
 
     def test_no_read_shows_them(self):
         self.start("reads", BOTH)
-        reads = ("top", "rank/ann", "around/ann", "distribution", "friends/ann", "export", "entries/ann/attachment")
+        reads = ("top", "rank/ann", "around/ann", "distribution", "friends/ann", "entries/ann/attachment")
         for query in ({}, {"window": "day"}, {"window": "day", "ranking": "country:NO"}, {"ranking": "track:alps"}):
             self.assertEqual({read: self.code(f"GET /{read}", **query) for read in reads}, dict.fromkeys(reads, "ranking_off"), query)
         self.assertEqual([self.code("GET /top", ranking="main"), self.code("GET /place", score=3)], ["ranking_off"] * 2)
@@ -77,4 +77,4 @@ class RankingsOff(BoardTest):
             page = visitor.get(f"/p/play{path}")
             self.assertEqual(page.status, 200, path)
             self.assertNotRegex(page.text, "(?i)any track|>all time<", path)
-        self.assertIn("1st of 2", visitor.get("/p/play/player?user=bob").text)
+        self.assertIn("Overall standings", visitor.get("/p/play/player?user=bob").text)

@@ -90,7 +90,7 @@ package struct LeaderboardLoader: Sendable {
     /// Sets the size of a leaderboard. Measures it only if it was never counted, because that takes as long as
     /// everything else.
     private func restoreSize(of leaderboard: Leaderboard, _ stored: LeaderboardSize) throws(LoadError) {
-        leaderboard.members.size = stored.isExact ? stored : leaderboard.measureSize()
+        leaderboard.members.size = stored.isExact ? stored.gross : leaderboard.measureSize()
         guard leaderboard.members.size.entries == leaderboard.countedRows else {
             throw .contentDiffers("count of entries")
         }

@@ -206,7 +206,7 @@ package enum Objection: UInt8, ByteCodedCase {
     case noRuns = 120
     case runRequired, runInvalid, runExpired, runTooFast, runUsed, unknownRun, runDecided, runNotAtomic
     case rankingOff
-    case noLevelClearToUndo, levelHasNewScores, undeclaredLevel, unknownAdjustment, endedSeason
+    case noLevelClearToUndo, levelHasNewScores, undeclaredLevel, unknownAdjustment, endedSeason, levelRequired
 }
 
 extension Submission {

@@ -108,6 +108,8 @@ extension Problem {
             self.init(
                 .unknownLevel, "The level has no clear to undo. That ends after seven days, or with a re-ranking.")
         case .levelHasNewScores: self.init(.versionConflict, "The level has new scores since its clear.")
+        case .levelRequired:
+            self.init(.missingField, at: "dimensions", "This leaderboard ranks only levels, so a score needs one.")
         case .undeclaredLevel: self.init(.invalidValue, at: "dimensions", "Players can only play declared levels.")
         case .unknownAdjustment: self.init(.unknownAdjustment, "It may have been removed already.")
         case .endedSeason:

@@ -21,10 +21,7 @@ extension Submitter {
 
     @inline(never)
     private func requireLevel(of operation: SubmissionOperation, _ whole: Leaderboard) throws(Refusal) {
-        guard whole.levels(of: operation.attributes).isEmpty, let name = whole.form.definition.runDimensions.min()
-        else { return }
-        throw .invalid(
-            "dimensions.\(name)", "missing_field", "This leaderboard ranks only levels, so a score needs one.")
+        if whole.levels(of: operation.attributes).isEmpty { throw .objection(.levelRequired) }
     }
 
     /// Refuses a score from an offline queue that is older than the leaderboard's clear, as a level's clear does.

@@ -91,6 +91,8 @@ class Championships(BoardTest):
         self.assertIn("Stewards", str(self.node.ask("GET", "/v1/users/eve/export")))
         self.erase("eve")
         self.assertEqual((self.do("GET /adjustments")["adjustments"], self.do("GET /winners", **DAY)["winners"]), ([], []))
+        self.node.catch_up()
+        self.assertNotIn("/eve", str(self.node.administer("GET", "/audit?limit=20", None)))
 
     def test_the_dashboard_adds_and_removes_points(self):
         self.start("shown", {"points": [9, 6, 4], "best": 2, "levels": [{"value": "spa", "weight": 0.5}]})

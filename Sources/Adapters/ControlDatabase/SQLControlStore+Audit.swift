@@ -6,7 +6,7 @@ extension SQLControlStore: AuditStore {
     /// Selects the audit entries whose target ends with a player's id.
     static let namesPlayer = """
         (action LIKE 'player.%' OR action LIKE 'score.%' OR action LIKE 'reward.%' OR action LIKE 'run.%'
-        OR action IN ('review.keep', 'review.hide', 'review.reopen'))
+        OR action LIKE 'standings.%' OR action IN ('review.keep', 'review.hide', 'review.reopen'))
         """
 
     package func append(_ entries: [(note: AuditNote, at: Timestamp)]) async throws(ControlError) {

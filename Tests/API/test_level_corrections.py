@@ -26,8 +26,8 @@ class Corrections(BoardTest):
 
     def state(self):
         rankings = ("scores", "standings", "round:a", "round:b")
-        return [[entry | {"attachment_bytes": None} for entry in self.do("GET /top", ranking=ranking, window=window, metadata="true")["entries"]]
-                for ranking in rankings for window in (None, "day")]
+        pages = [self.do("GET /top", ranking=each, window=window, metadata="true") for each in rankings for window in (None, "day")]
+        return [[entry | {"attachment_bytes": None} for entry in page["entries"]] for page in pages]
 
     def assert_lasts(self):
         before = self.state()
@@ -53,7 +53,8 @@ class Corrections(BoardTest):
 
     def test_set_lets_the_best_of_another_level_lead(self):
         self.start("best")
-        self.enter("ann", "b", 5, operator="set")
+        self.enter("ann", "b", 5, operator="set", attachment="e30=")
+        self.assertEqual(self.code("GET /entries/ann/attachment"), "attachment_not_found")
         self.assertEqual((self.scores("best")["ann"], self.scores("best", ranking="round:b")["ann"]), (10, 5))
         self.assert_lasts()
 
@@ -144,7 +145,7 @@ class Corrections(BoardTest):
         visitor.post("/sign-in", token=self.node.laureld.secret("operator.key"))
         self.assertIn("Remove…", visitor.get("/p/play/player?user=cid").text)
         editor = "/p/play/leaderboards/shown/level?dimension=round&value=b"
-        for fields, left in (({"do": "remove", "user": "cid"}, ["ann", "bob"]), ({"do": "clear", "name": "shown"}, []),
+        for fields, left in (({"do": "remove", "user": "cid"}, ["ann", "bob"]), ({"do": "clear", "sure": "shown"}, []),
                              ({"do": "undo-clear"}, ["ann", "bob"]), ({"do": "purge", "name": "shown"}, [])):
             self.assertEqual(visitor.submit(editor, **fields).status, 303, fields)
             self.assertEqual(list(self.scores("shown", ranking="round:b")), left)

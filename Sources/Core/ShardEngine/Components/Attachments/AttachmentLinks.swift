@@ -81,6 +81,11 @@ extension Members {
         changeNotes { $0[AttachmentNote.tag(of: ranking)] = value }
     }
 
+    /// Keeps the attachment of the score that is being entered from some rankings.
+    func withholdAttachment(from rankings: [SeasonName]) {
+        states.attachments?.recipients?.removeAll { rankings.contains($0.rankingName) }
+    }
+
     /// In no order.
     var rankingsWithAttachments: [SeasonName] { states.attachments.map { Array($0.tags.keys) } ?? [] }
     var attachmentMemoryBytes: Int { states.attachments?.memoryBytes ?? 0 }

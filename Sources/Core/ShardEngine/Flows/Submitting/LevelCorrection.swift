@@ -8,6 +8,8 @@ struct LevelCorrection {
     /// The terms to log.
     let terms: [UInt8]
     private var entries: [(season: SeasonName?, entry: StoredEntry)] = []
+    /// The rankings in which a run on another level takes over.
+    private var takenOver: [SeasonName] = []
 
     /// Nil for any other score. Precondition: the levels are in memory.
     @inline(never)
@@ -38,6 +40,7 @@ struct LevelCorrection {
                     return siblings?.compactMap { $0.storedEntry(of: user, in: season) } ?? []
                 }
                 entries.append((season, derived))
+                if derived.at != new.at { takenOver.append(season ?? .allTimeRanking) }
             } catch { throw .score(error) }
         }
         terms.override = .setOnLevel
@@ -45,9 +48,10 @@ struct LevelCorrection {
         self.terms = terms.encoded
     }
 
-    /// Call this after the score. An entry that comes from another level gets that one's metadata.
+    /// Call this after the score. An entry that comes from another level gets that one's metadata, and no attachment.
     func finish(for user: [UInt8], in whole: Leaderboard, of shard: Shard, into record: inout RecordBuilder) {
         for (season, entry) in entries { shard.rewriteEntry(of: user, in: season, of: whole, to: entry, into: &record) }
+        whole.members.withholdAttachment(from: takenOver)
         shard.drafts.refreshDraft(of: user, in: whole, into: &record)
     }
 }

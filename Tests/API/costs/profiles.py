@@ -64,8 +64,13 @@ class ProfiledNode(GameNode):
         run("vgdb", f"--pid={self.pid}", *command)
 
     def profile(self, workload: Workload, bursts: int) -> Profile:
+        """The median of three dumps."""
         self.control("instrumentation", "on")
         self.send(workload, BURSTS_PER_PASS)
+        # Periodic work adds up to 4% to a dump.
+        return sorted((self.dump(workload, bursts) for _ in range(3)), key=lambda each: each.instructions)[1]
+
+    def dump(self, workload: Workload, bursts: int) -> Profile:
         self.control("zero")
         requests = self.send(workload, bursts)
         self.control("dump")

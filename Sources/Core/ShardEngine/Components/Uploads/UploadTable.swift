@@ -22,9 +22,10 @@ struct UploadTable {
     var count: Int { uploads.count }
     var capacity: Int { share.capacity }
 
-    func line(of upload: String, at now: Timestamp) -> UInt64 {
-        guard let progress = uploads[upload], now < progress.time.advanced(by: horizon) else { return 0 }
-        return progress.line
+    func line(of upload: String, at now: Timestamp) -> UInt64 { progress(of: upload, at: now)?.line ?? 0 }
+
+    func progress(of upload: String, at now: Timestamp) -> Progress? {
+        uploads[upload].flatMap { now < $0.time.advanced(by: horizon) ? $0 : nil }
     }
 
     mutating func advance(_ upload: String, to line: UInt64, at time: Timestamp) {
@@ -61,6 +62,9 @@ struct UploadTable {
 
     /// An entry that outlasts the idempotency keys of a project's uploaded lines.
     static func overflow(of project: String) -> String { "\(project)/\n\n" }
+
+    /// The same for one upload, whose own entry no longer changes.
+    static func overflow(ofUpload name: String) -> String { "\(name)\nkeys" }
 
     /// What precedes the names of uploads to a leaderboard from another region. Its lines have their own progress,
     /// because another shard has processed them. The prefix alone is an entry too, which expires after all that came along.

@@ -4,7 +4,7 @@ package import ShardModel
 /// The progress of named uploads, so that a repeated one skips the lines that have counted.
 ///
 /// The table takes one entry for any number of lines. Lines that have no share of it get an idempotency key each, so that
-/// no upload is refused or forgotten because of another.
+/// no upload is refused or forgotten because of another. So do those of an upload that has lost scores (`UploadLosses`).
 package struct Uploads {
     let shard: Shard
 
@@ -22,8 +22,9 @@ package struct Uploads {
         /// Whether the lines have idempotency keys. The table then only tells what earlier attempts have covered.
         fileprivate let hasKeys: Bool
         /// The entry to renew in that case. Players need none, because their lines always have keys.
-        fileprivate let overflow: String?
-        /// For each submission to a moved leaderboard, an index of `all`. The others belong to the first.
+        fileprivate var overflow: String?
+        /// For each submission to a moved leaderboard, or whose earlier score is gone, an index of `all`. The others
+        /// belong to the first.
         fileprivate var places: [Int: Int] = [:]
 
         subscript(submission: Int) -> UploadAttempt {
@@ -45,7 +46,9 @@ package struct Uploads {
     package func prepare(_ batch: SubmissionBatch, at indices: [Int], upload: String?, project: String)
         -> SubmissionBatch
     {
-        guard let upload, needsKeys(batch, at: indices, project: project) else { return batch }
+        guard let upload else { return batch }
+        var losses = UploadLosses(of: upload, batch, project: project, in: shard)
+        guard needsKeys(batch, at: indices, project: project) || losses.mayHaveAny(at: indices) else { return batch }
         // No client can send a line feed.
         let digest = Array(batch.storedName(ofUpload: upload).utf8).withUnsafeBytes { ChainHash.digest(of: $0) }
         let stem = "\n\(String(digest.low, radix: 36)).\(String(digest.high, radix: 36))."
@@ -53,7 +56,7 @@ package struct Uploads {
         for index in indices {
             // Neighbouring lines form a group of `RequestDigest`.
             let (block, element) = batch.submissions[index].line.quotientAndRemainder(dividingBy: 1000)
-            let key = keyed.append("\(stem)\(block)/\(element)".utf8)
+            let key = keyed.append("\(stem)\(losses.clears(of: index))\(block)/\(element)".utf8)
             keyed.submissions[index].requestKey = key
         }
         return keyed
@@ -83,10 +86,8 @@ package struct Uploads {
         }
         var attempts = Attempts(
             all: [attempt("\(project)/")],
-            hasKeys: indices.first.map { batch.text(batch.submissions[$0].requestKey).first } == UInt8(ascii: "\n"),
-            overflow: batch.isFromPlayer ? nil : UploadTable.overflow(of: project))
-        if shard.moves.homes.isEmpty { return attempts }
-        let rows = Dictionary(grouping: indices) {
+            hasKeys: indices.first.map { batch.text(batch.submissions[$0].requestKey).first } == UInt8(ascii: "\n"))
+        let rows = Dictionary(grouping: shard.moves.homes.isEmpty ? [] : indices) {
             String(decoding: batch.text(batch.submissions[$0].leaderboard), as: UTF8.self)
         }
         for (id, indices) in rows.sorted(by: { $0.key < $1.key }) {
@@ -95,6 +96,15 @@ package struct Uploads {
             for index in indices { attempts.places[index] = attempts.all.count }
             attempts.all.append(attempt(prefix))
         }
+        guard attempts.hasKeys else { return attempts }
+        if !batch.isFromPlayer {
+            attempts.overflow =
+                needsKeys(batch, at: indices, project: project)
+                ? UploadTable.overflow(of: project) : UploadTable.overflow(ofUpload: "\(project)/\(own)")
+        }
+        var losses = UploadLosses(of: upload, batch, project: project, in: shard)
+        for index in indices where losses.isGone(index) { attempts.places[index] = attempts.all.count }
+        attempts.all.append(UploadAttempt(name: "\(project)/\(own)", covered: 0, at: now))
         return attempts
     }
 

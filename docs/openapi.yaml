@@ -108,7 +108,7 @@ paths:
     post:
       operationId: uploadScores
       summary: Upload any number of scores, one per line.
-      description: "Send an `Idempotency-Key` to make the upload resumable. With `Accept: application/x-ndjson`, the response is a stream of progress lines followed by a summary."
+      description: "Send an `Idempotency-Key` to make the upload resumable. A retry skips the lines that have counted, unless a clear, deletion or restore has removed their scores. With `Accept: application/x-ndjson`, the response is a stream of progress lines followed by a summary."
       parameters:
         - $ref: "#/components/parameters/IdempotencyKey"
         - $ref: "#/components/parameters/IdempotencyAge"
@@ -127,6 +127,9 @@ paths:
         - $ref: "#/components/parameters/query_header"
         - $ref: "#/components/parameters/query_clock"
         - $ref: "#/components/parameters/query_login"
+        - $ref: "#/components/parameters/query_level-upload"
+        - $ref: "#/components/parameters/query_level_column"
+        - $ref: "#/components/parameters/query_literal_levels"
       requestBody:
         required: true
         content:
@@ -2076,6 +2079,9 @@ components:
     query_header: {name: header, in: query, description: "For CSV uploads, whether there is a header row. Without one, columns are numbered from 1.", schema: {type: boolean}}
     query_clock: {name: clock, in: query, description: "For CSV uploads, how to read durations with colons.", schema: {enum: ["h:mm:ss", "h:mm", "m:ss:cc", "m:ss:00"]}}
     query_login: {name: login, in: query, description: "For CSV uploads, the login that issued the user IDs, such as `steam`. They get its prefix.", schema: {type: string}}
+    query_level-upload: {name: level, in: query, description: "For CSV uploads, the level of all rows, as `alps` or `track:alps`. For rows without a level, `above` takes that of the row above, and `none` accepts them.", schema: {type: string}}
+    query_level_column: {name: level_column, in: query, description: "For CSV uploads, the column with the level.", schema: {type: string}}
+    query_literal_levels: {name: literal_levels, in: query, description: "For CSV uploads, accepts levels that look like a misspelling.", schema: {type: boolean, default: false}}
     query_score: {name: score, in: query, required: true, description: "A number, or a comma-separated list with one number per column.", schema: {type: string}}
     query_min_score: {name: min_score, in: query, description: The minimum score in the first column., schema: {type: number}}
     query_max_score: {name: max_score, in: query, description: The maximum score in the first column., schema: {type: number}}

@@ -204,7 +204,7 @@ class Columns(UploadTest):
 
     def test_written_ranks_decide_a_new_leaderboards_order(self) -> None:
         self.board = "golf"
-        self.assertRegex(self.command("pos,user,score / 1,a,68 / 2,b,75 / 3,c,70", succeeds=False), "--ignore 'pos'.*create the")
+        self.assertRegex(self.command("pos,user,score / 1,a,68 / 2,b,75 / 3,c,70", succeeds=False), "--ignore 'pos'.*--order asc")
         self.command("pos,user,score / T1,a,68 / T1,b,68 / 3rd,c,70")
         self.assertEqual(list(self.ranking()), ["a", "b", "c"])
 

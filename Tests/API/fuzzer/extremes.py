@@ -32,7 +32,7 @@ FORBIDDEN = {"preset", "domain", "steam", "wait"}
 RARE = {"if", "operator", "builds", "build", "min", "max", "dry_run", "If-Match", "If-None-Match", "Laurel-Signature", "Laurel-Export",
         "cursor", "at_least", "allowed_addresses", "denied_addresses", "submit_secret", "authoritative_leaderboards", "deleted_at",
         "ticket", "at", "user_column", "score_column", "at_column", "ignore", "literal_users", "leaderboard_column", "header",
-        "clock", "login", "max_age_ms", "stale_if_error_ms",
+        "clock", "login", "level_column", "literal_levels", "max_age_ms", "stale_if_error_ms",
         "attachment"}
 # Many other fields and operations need these.
 COMMON = {"windows", "window", "dimensions", "seconds"}

@@ -7,14 +7,21 @@ extension RowReader {
     convenience init(_ source: any ScoreSource, _ options: ImportOptions, usualBoard: String) throws {
         var options = options
         if !source.hasTexts { options.hasLiteralUsers = true }
+        if source.hasOwnNames { options.hasHeader = false }
         self.init(names: source.names, options, usualBoard: usualBoard, prefersPoints: source.prefersPoints)
         try checkColumns()
+    }
+
+    /// The rows as they are surveyed and read.
+    func forEachRow(of source: any ScoreSource, _ body: (_ number: Int, [Cell]) throws -> Void) throws {
+        var above: [Int: Cell] = [:]
+        try source.forEachRow { number, cells in try body(number, filled(cells, above: &above)) }
     }
 
     func survey(_ source: any ScoreSource, through lastRow: Int = .max) throws {
         guard source.hasTexts else { return }
         do {
-            try source.forEachRow { number, row in
+            try forEachRow(of: source) { number, row in
                 guard number <= lastRow else { throw Stop() }
                 try survey(row)
             }

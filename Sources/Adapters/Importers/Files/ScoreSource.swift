@@ -9,6 +9,8 @@ package protocol ScoreSource {
     var hasTexts: Bool { get }
     /// Whether 1.234 has a decimal point, unless other rows show a decimal comma.
     var prefersPoints: Bool { get }
+    /// Whether the names are certain to be no row's cells.
+    var hasOwnNames: Bool { get }
 
     /// Rows have their numbers in the source, and may be shorter or longer than `names`. Each call reads the source again.
     func forEachRow(_ body: (_ number: Int, [Cell]) throws -> Void) throws
@@ -16,6 +18,7 @@ package protocol ScoreSource {
 
 extension ScoreSource {
     package var prefersPoints: Bool { false }
+    package var hasOwnNames: Bool { false }
 }
 
 /// Opens a file by its content, whatever its name.
@@ -48,7 +51,7 @@ private func textSource(_ open: @escaping () throws -> ByteStream, _ options: Im
     // A title such as "[EU] Spring cup" begins with a bracket too.
     let symbols = start.filter { $0 > 0x20 }
     if ["{\"", "{}", "[{", "[[", "[]", "[\""].contains(where: { symbols.starts(with: $0.utf8) }) {
-        return try JSONRecords(open, options, budget)
+        return try jsonSource(open, options, budget)
     }
     let table = try DelimitedText(open, options)
     // Malformed JSON, or JSON below a comment, gets the message of its own reader.
@@ -58,6 +61,16 @@ private func textSource(_ open: @escaping () throws -> ByteStream, _ options: Im
             && start.split(separator: 10).contains { "{[".utf8.contains($0[$0.startIndex]) }
     return resemblesJSON && ColumnMap.missing(in: table.names, options) != nil
         ? try JSONRecords(open, options, budget) : table
+}
+
+/// Objects with a user and a score come first. Failing that, the rows may have no member names.
+private func jsonSource(_ open: @escaping () throws -> ByteStream, _ options: ImportOptions, _ budget: ReadBudget)
+    throws -> any ScoreSource
+{
+    let records = Result { try JSONRecords(open, options, budget) }
+    if case .success(let source) = records, ColumnMap.missing(in: source.names, options) == nil { return source }
+    if let lists = try JSONLists(open, options, budget) { return lists }
+    return try records.get()
 }
 
 /// Asks which of a workbook's sheets, or of a JSON file's lists, to read.

@@ -24,18 +24,41 @@ package struct BoardShape: Sendable {
         }
     }
 
+    /// A level that was declared, played or cleared.
+    package struct Level: Sendable {
+        package let clearedAt: Timestamp?
+        /// Of all time. Nil if that ranking wasn't read.
+        package let playerCount: Int?
+
+        package init(clearedAt: Timestamp?, playerCount: Int? = nil) {
+            (self.clearedAt, self.playerCount) = (clearedAt, playerCount)
+        }
+    }
+
     let columns: [Column]
     /// Without a tournament's cohort, which Laurel assigns.
     let dimensions: [String]
+    /// The run dimensions, beginning with that of the standings.
+    package let levelDimensions: [String]
+    let standingsDimension: String?
+    package var levels: [RowLevel: Level] = [:]
 
-    package init(columns: [Column], dimensions: [String]) { (self.columns, self.dimensions) = (columns, dimensions) }
+    package init(columns: [Column], dimensions: [String], runDimensions: Set<String>, standingsDimension: String?) {
+        (self.columns, self.dimensions, self.standingsDimension) = (columns, dimensions, standingsDimension)
+        let all = dimensions.filter(runDimensions.contains)
+        levelDimensions = all.filter { $0 == standingsDimension } + all.filter { $0 != standingsDimension }
+    }
 
     package init(_ definition: LeaderboardDefinition) {
-        columns = definition.columns.enumerated().map {
-            Column(
-                name: $1.name, format: definition.notations[$0]?.format, isAscending: $1.order == .ascending,
-                isCount: $1.operator == .count)
-        }
-        dimensions = definition.dimensions.filter { !definition.isCohort($0) }
+        self.init(
+            columns: definition.columns.enumerated().map {
+                Column(
+                    name: $1.name, format: definition.notations[$0]?.format, isAscending: $1.order == .ascending,
+                    isCount: $1.operator == .count)
+            }, dimensions: definition.dimensions.filter { !definition.isCohort($0) },
+            runDimensions: definition.runDimensions, standingsDimension: definition.contest.standings?.dimension)
     }
+
+    /// The last clear of any of a row's levels. What the row entered before that is gone.
+    package func lastClear(of row: ScoreRow) -> Timestamp? { row.levels.compactMap { levels[$0]?.clearedAt }.max() }
 }

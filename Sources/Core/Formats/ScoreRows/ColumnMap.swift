@@ -37,6 +37,9 @@ package final class ColumnMap: Sendable {
     let possibleID: Int?
     let extras: [(name: String, index: Int)]
     let dimensions: [(name: String, index: Int)]
+    let levels: LevelColumns
+    /// The columns that may be levels, if the command would create a leaderboard without any.
+    let possibleLevels: [Int]
 
     // The first that is there counts. Ids come before names, which players can change.
     static let displayNames = ["username", "displayname", "playername", "nickname", "name"]
@@ -58,7 +61,21 @@ package final class ColumnMap: Sendable {
         guard (options.user.map { [$0] } ?? users).contains(where: headings.resolves) else { return .user }
         if !options.scores.isEmpty { return options.scores.contains(where: headings.resolves) ? nil : .score }
         let own = options.boards.values.flatMap { $0.columns.map(\.name) }
-        return (scores + own).contains(where: headings.has) || headings.downloadedScores != nil ? nil : .score
+        let isOwnTable = headings.downloadedScores != nil || headings.standingsScores != nil
+        return isOwnTable || (scores + own).contains(where: headings.has) ? nil : .score
+    }
+
+    /// The columns with scores, for any of the leaderboards.
+    package static func scores(in names: [String], _ options: ImportOptions) -> Set<Int> {
+        let headings = Headings(names, ignoring: options.ignored)
+        let choices: [[String]] = options.boards.values.map { $0.columns.map(\.name) } + [[]]
+        return Set(choices.flatMap { (try? scores(in: headings, options, own: $0)) ?? [] })
+    }
+
+    /// Whether a name is a usual heading for the user or the score.
+    package static func isHeading(_ name: String) -> Bool {
+        let key = Headings.key(name)
+        return users.contains(key) || scores.contains(key)
     }
 
     /// The column that names each row's leaderboard.
@@ -93,9 +110,16 @@ package final class ColumnMap: Sendable {
         clocks = scores.map { options.clock ?? ClockFormat(heading: headings.names[$0]) }
         rewritesRows = !splits.isEmpty || clocks.contains { $0 != nil }
         countIndex = headings.hasEntries ? board?.columns.firstIndex(where: \.isCount) : nil
-        dimensions = try Self.dimensions(in: headings, options, own: board?.dimensions ?? [], except: [user] + scores)
+        let chosenLevel = try LevelColumns.chosen(in: headings, options, for: board)
+        dimensions = try Self.dimensions(
+            in: headings, options, level: chosenLevel, own: board?.dimensions ?? [], except: [user] + scores)
+        levels = try LevelColumns(among: dimensions, chosen: chosenLevel?.name, headings, options, for: board)
         extras = try options.metadata.map { name throws(ImportProblem) in (name, try headings.column(name)) }
         let taken = [user] + scores + splits.filter(\.isJoined).flatMap(\.columns)
+        let isOpen = board == nil && options.channel == .command && levels.isEmpty && options.level != .absent
+        let explained = taken + (dimensions + extras).map(\.index)
+        let unused = LevelColumns.usualNames.flatMap(headings.matches).filter { !explained.contains($0) }
+        possibleLevels = isOpen ? dimensions.map(\.index) + unused : []
         if let chosen = options.time {
             time = chosen == "none" ? nil : try headings.start(of: chosen)
         } else if let downloaded = headings.downloadedScores {
@@ -128,10 +152,13 @@ package final class ColumnMap: Sendable {
 
     private var roles: [(name: String, columns: [Int?])] {
         func parts(_ index: Int?) -> [Int?] { splits.first { $0.columns[0] == index }.map { $0.columns } ?? [index] }
+        let levelColumns = levels.columns.map(\.index)
+        let others: [Int?] = dimensions.map(\.index).filter { !levelColumns.contains($0) }
         return [
             ("leaderboard", [leaderboard]), ("user", parts(user)), ("score", scores.flatMap(parts)),
             ("at", parts(time)),
-            ("metadata", [metadata] + extras.map(\.index) + [name]), ("dimensions", dimensions.map(\.index)),
+            ("metadata", [metadata] + extras.map(\.index) + [name]), ("level", levelColumns.map { $0 }),
+            ("dimensions", others),
             ("operator", [self.operator]),
         ]
     }
@@ -165,6 +192,7 @@ extension ColumnMap {
             return try (options.channel == .dashboard ? options.scores : arranged(options.scores, as: own)).map(
                 headings.start)
         }
+        if let standings = headings.standingsScores { return standings }
         let plain = headings.matches("score")
         if plain.count > 1, plain.count == own.count || options.channel == .upload { return plain }
         if let downloaded = headings.downloadedScores {
@@ -198,7 +226,10 @@ extension ColumnMap {
         return placed.map { $0 ?? rest.removeFirst() }
     }
 
-    private static func dimensions(in headings: Headings, _ options: ImportOptions, own: [String], except taken: [Int])
+    private static func dimensions(
+        in headings: Headings, _ options: ImportOptions, level: (name: String, index: Int)?, own: [String],
+        except taken: [Int]
+    )
         throws(ImportProblem) -> [(name: String, index: Int)]
     {
         var found: [(name: String, index: Int)] = []
@@ -211,9 +242,13 @@ extension ColumnMap {
             }
             found.append((name, index))
         }
-        for name in options.dimensions { try add(name, headings.column(name)) }
+        for name in options.dimensions {
+            let index = try headings.column(name)
+            if index != level?.index { try add(name, index) }
+        }
+        if let level { try add(level.name, level.index) }
         let prefix = "dimensions."
-        for index in headings.all where headings.names[index].lowercased().hasPrefix(prefix) {
+        for index in headings.all where index != level?.index && headings.names[index].lowercased().hasPrefix(prefix) {
             // In DIMENSIONS.COUNTRY the capitals are the spreadsheet's.
             let name = headings.names[index]
             try add(String((name.hasPrefix(prefix) ? name : name.lowercased()).dropFirst(prefix.count)), index)

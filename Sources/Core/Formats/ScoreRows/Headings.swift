@@ -77,6 +77,11 @@ struct Headings {
     /// Whether Laurel wrote the table, so that each row stands for all of a player's scores.
     var hasEntries: Bool { isExport || downloadedScores != nil }
 
+    /// The total and the number of levels, if this is an export of standings.
+    var standingsScores: [Int]? {
+        isExport && names[3] == "levels" && ["points", "total"].contains(names[2]) && has("levels") ? [2, 3] : nil
+    }
+
     /// The score columns, if this is a ranking that the dashboard wrote. The time follows them.
     var downloadedScores: Range<Int>? {
         guard matches("place").first == 0, matches("player").first == 1, let end = matches("last score").last, end > 2

@@ -7,6 +7,18 @@ package struct ImportOptions: Sendable {
         case command, dashboard, upload
     }
 
+    /// The level of rows that name none.
+    package enum Level: Hashable, Sendable {
+        /// As `alps` or `track:alps`. All rows must be on it.
+        case named(String)
+        /// That of the row above, as merged cells are saved in CSV.
+        case above
+        /// They count on no level.
+        case absent
+
+        package init(_ text: String) { self = text == "above" ? .above : text == "none" ? .absent : .named(text) }
+    }
+
     package var leaderboard: String?
     package var leaderboardColumn: String?
     package var user: String?
@@ -17,6 +29,12 @@ package struct ImportOptions: Sendable {
     package var scores: [String] = []
     package var time: String?
     package var dimensions: [String] = []
+    package var level: Level?
+    package var levelColumn: String?
+    /// Whether to accept levels that look like a mistake.
+    package var hasLiteralLevels = false
+    /// The order of a new leaderboard's first column.
+    package var lowestLeads: Bool?
     package var metadata: [String] = []
     package var encoding: String?
     package var sheet: String?
@@ -42,7 +60,9 @@ package struct ImportOptions: Sendable {
 
     /// Whether an option names an element of this JSON array, as `players.1.id` does.
     package func namesElement(of array: String) -> Bool {
-        let names = (splittable + dimensions + metadata).flatMap { $0.split(whereSeparator: "+|".contains) }
+        let names = (splittable + dimensions + metadata + [levelColumn ?? ""]).flatMap {
+            $0.split(whereSeparator: "+|".contains)
+        }
         return names.contains { $0.hasPrefix(array + ".") && $0.dropFirst(array.count + 1).first?.isNumber == true }
     }
 }

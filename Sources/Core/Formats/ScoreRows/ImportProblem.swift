@@ -37,6 +37,25 @@ extension ImportProblem {
     static let chooseLeaderboards = Self(
         "Choose one with --leaderboard-column.", inUpload: "Choose one with leaderboard_column in the query.")
 
+    static let noLevels = Self("The leaderboard has no levels. They are the values of a run dimension.")
+    static let keepLevel = Self(
+        "Correct it, or add --literal-levels.", inDashboard: "Correct it, or set Level names to As written.",
+        inUpload: "Correct it, or add literal_levels=true to the query.")
+    static let fillLevels = Self(
+        "For merged cells, add --level above. --level none imports it without a level.",
+        inDashboard: "Choose what to do with Rows without a level.",
+        inUpload: "For merged cells, add level=above to the query. level=none enters it without a level.",
+        code: .missingField)
+
+    static func chooseLevelColumn(then rest: String) -> Self {
+        Self(
+            "Name the column with --level-column, or the level of all rows with --level, which can be none.\(rest)",
+            inDashboard: "Choose the level column, or enter the level of all rows.\(rest)",
+            inUpload:
+                "Name the column with level_column in the query, or the level of all rows with level, which can be none.\(rest)",
+            code: .missingField)
+    }
+
     static func chooseClock(_ other: ClockFormat) -> Self {
         choose("clock", other.rawValue, ClockFormat.standard.rawValue, label: "duration format")
     }

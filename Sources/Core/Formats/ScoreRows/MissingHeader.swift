@@ -24,7 +24,7 @@ package enum MissingHeader {
         options.hasHeader == false && row.last != "error"
     }
 
-    static func isScore(_ text: String) -> Bool {
+    package static func isScore(_ text: String) -> Bool {
         let cell = Cell.text(text)
         return cell.number(.point) != nil || cell.number(.comma) != nil || cell.duration(in: .seconds) != nil
     }

@@ -2,9 +2,9 @@ import Leaderboards
 
 /// Users, metadata, dimensions and operators.
 extension RowReader {
-    private static let formulaErrors: Set = ["#N/A", "#REF!", "#VALUE!", "#NAME?", "#DIV/0!", "#NUM!", "#NULL!"]
+    static let formulaErrors: Set = ["#N/A", "#REF!", "#VALUE!", "#NAME?", "#DIV/0!", "#NUM!", "#NULL!"]
 
-    func user(_ row: [Cell], _ map: ColumnMap) throws(ImportProblem) -> String {
+    func user(_ row: [Cell], on board: String, _ map: ColumnMap) throws(ImportProblem) -> String {
         let cell = row[cell: map.user]
         let name = cell.text
         if name.isEmpty {
@@ -23,7 +23,7 @@ extension RowReader {
                 "The user \(quoted(name)) isn't 1 to 255 bytes without control characters.", code: .invalidName)
         }
         if options.hasLiteralUsers { return name }
-        if let label = findings.summary(row, map) {
+        if let label = findings.summary(row, on: board, map) {
             throw ImportProblem.keepUser.prefixed("\(quoted(name)) has the \(label.rawValue) of other rows. ")
         }
         if options.channel != .upload, let damage = damage(to: cell) {

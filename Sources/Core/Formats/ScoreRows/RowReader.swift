@@ -9,7 +9,9 @@ package final class RowReader {
     let prefersPoints: Bool
     let times: WrittenTime
     let headings: Headings
-    let findings = Survey()
+    let findings: Survey
+    /// Nil if a row was surveyed since it was last needed.
+    var lastRankVerdict: RankVerdict?
     private(set) lazy var usualSplits: [String] = SplitColumn.usual(in: headings.names)
     private let usualBoard: String
     package let boardColumn: Int?
@@ -29,6 +31,7 @@ package final class RowReader {
     ///   - prefersPoints: whether 1.234 has a decimal point, unless other rows show a decimal comma
     package init(names: [String], _ options: ImportOptions, usualBoard: String, prefersPoints: Bool) {
         (self.options, self.usualBoard, self.prefersPoints) = (options, usualBoard, prefersPoints)
+        findings = Survey(isStream: options.channel == .upload)
         times = WrittenTime(zone: options.timeZone)
         headings = Headings(names, ignoring: options.ignored)
         boardColumn = ColumnMap.leaderboard(in: names, options)
@@ -48,17 +51,6 @@ package final class RowReader {
         findings.timedColumns = findings.timedColumns.filter { options.boards[$0.key] != nil }
     }
 
-    /// The row's leaderboard, if its definition is needed to read the row.
-    package func neededBoard(for row: [Cell]) -> String? {
-        if case .success(let map) = usualMap, options.unit == nil, options.clock == nil, !isExport,
-            map.hasOnlyPlainScores,
-            map.scores.allSatisfy({ row[cell: $0].duration(in: .seconds) == nil })
-        {
-            return nil
-        }
-        return namedBoard(row)
-    }
-
     /// Throws unless the columns fit at least one leaderboard that rows can be for.
     package func checkColumns() throws(ImportProblem) { _ = try mainMap.get() }
 
@@ -68,7 +60,14 @@ package final class RowReader {
         let id = options.leaderboard ?? namedBoard(row)
         // `read` reports a row without a map.
         guard !isFiller(row), let map = try? map(of: id) else { return nil }
+        lastRankVerdict = nil
         return try findings.add(map.prepared(row), of: id, map, times)
+    }
+
+    /// Draws the conclusions that need all rows so far. Throws if they put the whole file in doubt.
+    package func conclude() throws(ImportProblem) {
+        if !options.hasLiteralLevels { findings.judgeLevels() }
+        try checkRanks()
     }
 
     /// While it stays the same, `survey` has found nothing that changes the results of `read`.
@@ -83,13 +82,14 @@ package final class RowReader {
         let map = try map(of: id)
         try checkCells(cells, map)
         let row = map.prepared(cells)
-        var score = ScoreRow(leaderboard: id, user: try namespaced(user(row, map)))
+        var score = ScoreRow(leaderboard: id, user: try namespaced(user(row, on: id, map)))
         try readScores(row, map, parsed?.firstScore, into: &score)
         try checkRank(of: row, map, on: id)
         score.at = try time(row, map, parsed?.time)
         score.name = row.text(at: map.name)
         if map.metadata != nil || map.name != nil || !map.extras.isEmpty { score.metadata = try metadata(row, map) }
         if !map.dimensions.isEmpty { score.dimensions = try dimensions(row, map) }
+        if !map.levels.isEmpty { try readLevels(row, map, into: &score) }
         score.operator = try self.operator(row, map)
         return score
     }
@@ -107,13 +107,13 @@ package final class RowReader {
         }
     }
 
-    private func isFiller(_ row: [Cell]) -> Bool {
+    func isFiller(_ row: [Cell]) -> Bool {
         row.indices.allSatisfy { row[$0].text.isEmpty }
             || row.count > 1 && options.hasHeader != false
                 && (0..<min(row.count, headings.names.count)).allSatisfy { row[$0].text == headings.names[$0] }
     }
 
-    private func namedBoard(_ row: [Cell]) -> String {
+    package func namedBoard(_ row: [Cell]) -> String {
         row.text(at: boardColumn) ?? (boardColumn == nil || options.channel == .upload ? usualBoard : "")
     }
 
@@ -128,7 +128,7 @@ package final class RowReader {
         return options.leaderboard ?? named
     }
 
-    private func map(of id: String) throws(ImportProblem) -> ColumnMap {
+    func map(of id: String) throws(ImportProblem) -> ColumnMap {
         // `==` also takes the Kelvin sign for a K.
         if lastID == id, lastID.utf8.count == id.utf8.count, let lastMap { return lastMap }
         if LeaderboardDefinition.isID(id.utf8) {
@@ -175,7 +175,11 @@ extension RowReader {
 
     /// The number of values in a score, and the dimensions, of the first leaderboard.
     package var columnCount: Int { (try? mainMap.get())?.scores.count ?? 0 }
-    package var dimensions: [String] { (try? mainMap.get())?.dimensions.map(\.name) ?? [] }
+    package var dimensions: [String] {
+        guard let map = try? mainMap.get() else { return [] }
+        let named = map.dimensions.map(\.name)
+        return named + [map.levels.fixed?.dimension].compactMap { $0 }.filter { !named.contains($0) }
+    }
 
     /// Whether `laurel export` wrote the file.
     package var isExport: Bool { headings.isExport }
@@ -188,7 +192,7 @@ extension RowReader {
         let hasOpenNumber = findings.hasAmbiguousComma || findings.hasAmbiguousPoint && !prefersPoints
         return hasOpenNumber && options.decimalMark == nil && findings.marks.isEmpty
             || findings.hasAmbiguousDate && options.dateOrder == nil && findings.orders.isEmpty
-            || findings.hasLabel && !options.hasLiteralUsers
+            || findings.hasLabel && !options.hasLiteralUsers || findings.levels.hasDoubts
     }
 
     /// The command restores an export's names as display names.
@@ -215,6 +219,11 @@ extension RowReader {
     package var warnings: [String] {
         var lines: [String] = []
         if let user = findings.paddedUser { lines.append("Names such as \(quoted(user)) keep the spaces around them.") }
+        if let name = findings.lookalike {
+            lines.append(
+                "Names such as \(quoted(name)) have a no-break space, an invisible one or a separate accent, so they differ from the same name as it is usually typed."
+            )
+        }
         if let name = findings.repeatedName {
             lines.append(
                 "Names such as \(quoted(name)) are in several rows, which count for one player. Namesakes need a user_id column."
@@ -229,7 +238,8 @@ extension RowReader {
                 "Players who sign in with Steam have IDs such as _steam:\(user). --login steam gives them these scores, and --login none keeps the IDs."
             )
         }
-        if let lowestLeads, options.boards[mainBoard]?.columns.first?.isAscending == !lowestLeads {
+        if let lowestLeads, options.boards[mainBoard]?.columns.first?.isAscending ?? options.lowestLeads == !lowestLeads
+        {
             lines.append(
                 "The file ranks the \(lowestLeads ? "lowest" : "highest") score first, and the leaderboard ranks it last."
             )

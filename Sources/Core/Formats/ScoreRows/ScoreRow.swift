@@ -14,6 +14,8 @@ package struct ScoreRow: Sendable {
     /// A JSON object, with its numbers as they were written.
     package var metadata: String?
     package var dimensions: [(name: String, value: String)] = []
+    /// Those of the dimensions that are levels.
+    package var levels: [RowLevel] = []
     package var `operator`: String?
 
     /// A line of an upload, without the line feed.

@@ -26,6 +26,11 @@ struct Import: AsyncParsableCommand {
         [String] = []
     @Option(help: ArgumentHelp("The column with the time, or none.", valueName: "column")) var at: String?
     @Option(help: ArgumentHelp("A column that is a dimension.", valueName: "column")) var dimension: [String] = []
+    @Option(help: "The level of all rows, or of those without one: above (for merged cells) or none.")
+    var level: String?
+    @Option(help: ArgumentHelp("The column with each row's level.", valueName: "column")) var levelColumn: String?
+    @Flag(help: "Accept levels that look like a misspelling.") var literalLevels = false
+    @Option(help: "Of a new leaderboard: asc if the lowest score leads.") var order: Export.Order?
     @Option(help: ArgumentHelp("A column to keep in the metadata.", valueName: "column")) var metadata: [String] = []
     @Option(help: ArgumentHelp("A column to leave out.", valueName: "column")) var ignore: [String] = []
     @Option(help: "The encoding of a file that isn't Unicode, such as windows-1252.") var encoding: String?
@@ -70,6 +75,7 @@ struct Import: AsyncParsableCommand {
         let report = ImportReport(prepared: prepared)
         report.showReading(format: rows.kind)
         try report.showBadRows(areSkipped: skipBadRows || refused != nil)
+        if order == nil { try ImportTargets.checkOrders(of: prepared) }
         let toleratedCount = skipBadRows ? prepared.ledger[.refused] : 0
         if !dryRun, prepared.rowCount > 0 {
             try await sendScores(prepared, project.client())
@@ -87,8 +93,9 @@ struct Import: AsyncParsableCommand {
     }
 
     private func sendScores(_ prepared: PreparedImport, _ client: AdminClient) async throws {
-        let births = try await ImportTargets(prepared: prepared, client: client, isRedis: isRedis, mayAdd: add)
-            .prepare()
+        let targets = ImportTargets(
+            prepared: prepared, client: client, isRedis: isRedis, mayAdd: add, lowestLeads: order.map { $0 == .asc })
+        let births = try await targets.prepare()
         // A correction may go back to an earlier file, and repeating one does no harm.
         let corrects = self.override == .set && !prepared.targets.values.contains { $0.has(operator: "count") }
         // A leaderboard that was deleted and made again needs all rows again. So does each copy of a Redis.
@@ -109,6 +116,9 @@ struct Import: AsyncParsableCommand {
             targets = try await existingBoards(rows.leaderboards(options).sorted())
         } else if usual == nil {
             targets = try await existingBoards([usualBoard])
+        }
+        for (id, board) in targets {
+            targets[id]?.levels = try await project.client().levels(of: id, in: board.runDimensions)
         }
         options.boards = targets.mapValues(\.shape)
         while isatty(STDIN_FILENO) == 1, let role = ColumnMap.missing(in: rows.names, options) {
@@ -141,6 +151,8 @@ struct Import: AsyncParsableCommand {
         (options.unit, options.ignored, options.hasLiteralUsers) = (unit, ignore, literalUsers)
         (options.leaderboardColumn, options.login) = (leaderboardColumn, login)
         (options.hasHeader, options.clock) = (header, clock)
+        (options.level, options.levelColumn) = (level.map(ImportOptions.Level.init), levelColumn)
+        (options.hasLiteralLevels, options.lowestLeads) = (literalLevels, order.map { $0 == .asc })
         options.operator = self.override
         return options
     }

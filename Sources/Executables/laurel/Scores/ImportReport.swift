@@ -13,6 +13,13 @@ struct ImportReport {
         var counts = boards.prefix(10).map { "\($0.value.rowCount) for \($0.key)" }
         if boards.count > 10 { counts.append("and \(boards.count - 10) more leaderboards") }
         var lines = [("format", format)] + prepared.reader.report + prepared.samples
+        for (id, board) in boards.prefix(10) {
+            let levels = board.levels.report(for: board.shape)
+            for (dimension, text) in levels {
+                let start = boards.count > 1 ? "\(dimension) of \(id): " : levels.count > 1 ? "\(dimension): " : ""
+                lines.append(("levels", start + text))
+            }
+        }
         lines.append(("scores", boards.isEmpty ? "none" : counts.joined(separator: ", ")))
         for (name, text) in lines {
             Output.say(Output.printable("\(name):".padding(toLength: 13, withPad: " ", startingAt: 0) + text))

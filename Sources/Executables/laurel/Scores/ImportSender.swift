@@ -10,9 +10,13 @@ struct ImportSender {
 
     func sendScores(key: String) async throws {
         try await send(prepared.scores) { batch, part in
+            let clear = batch.clearName.map { "-" + $0 } ?? ""
             let response = try await client.post(
                 batch.updates, to: "scores/update",
-                headers: [("Idempotency-Key", "\(key)-\(part)-\(batch.places.lowerBound)"), ("Prefer", "laurel-brief")])
+                headers: [
+                    ("Idempotency-Key", "\(key)-\(part)-\(batch.places.lowerBound)\(clear)"),
+                    ("Prefer", "laurel-brief"),
+                ])
             try prepared.ledger.settle(batch, response)
         }
     }
@@ -31,7 +35,7 @@ struct ImportSender {
         var progress = Progress()
         defer { progress.end() }
         for part in 0..<spool.partCount {
-            try await send(spool.part(part), of: part, post)
+            for batch in try spool.batches(ofPart: part) { try await send(batch, of: part, post) }
             let percent = 100 * (part + 1) / spool.partCount
             guard spool.partCount > 5, part == 0 || percent > 100 * part / spool.partCount else { continue }
             let bar = String(repeating: "#", count: percent / 4) + String(repeating: "·", count: 25 - percent / 4)

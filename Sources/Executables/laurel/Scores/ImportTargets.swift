@@ -7,6 +7,16 @@ struct ImportTargets {
     let client: AdminClient
     let isRedis: Bool
     let mayAdd: Bool
+    /// From `--order`.
+    let lowestLeads: Bool?
+
+    /// Throws if a new leaderboard could be meant either way up.
+    static func checkOrders(of prepared: PreparedImport) throws {
+        if prepared.boards.count == 1, prepared.reader.lowestLeads != nil { return }
+        for (id, found) in prepared.boards where found.shape == nil && !found.durations.contains(0) {
+            try prepared.reader.checkOrder(ofNew: id)
+        }
+    }
 
     /// Checks the leaderboards that exist, and then creates the others. Returns when each was created.
     func prepare() async throws -> [String] {
@@ -45,7 +55,11 @@ struct ImportTargets {
                 "takes \(board.columns.count) values a score, and the rows have \(found.columnCount). Name their columns with --score."
         }
         if let name = found.dimensions.subtracting(board.dimensionNames).min() {
-            return "has no dimension \(quoted(name)). Leave that column out with --ignore."
+            let advice = board.runDimensions.isEmpty ? "" : " If it has levels, name it with --level-column instead."
+            return "has no dimension \(quoted(name)). Leave that column out with --ignore.\(advice)"
+        }
+        if let lowestLeads, lowestLeads != (board.columns[0].order == "asc") {
+            return "exists with the order \(board.columns[0].order). Leave out --order, or re-rank it."
         }
         if found.fractions.contains(where: { board.columns[$0].type == "integer" }) {
             return "takes whole numbers, and some scores have fractions."
@@ -53,14 +67,15 @@ struct ImportTargets {
         let sums = found.operators.contains("sum") || found.operators.contains(nil) && board.has(operator: "sum")
         guard sums || board.has(operator: "count") else { return nil }
         if isRedis { return "adds scores up, and Redis may name a member twice. Use the operator latest or best." }
-        if mayAdd || board.entryCount == 0 { return nil }
+        if mayAdd || board.entryCount == 0 || !found.meetsEntries { return nil }
         return "adds scores up, and has some. --add adds these, except those of the same import in the last 24 hours."
     }
 
     private func create(_ id: String, for found: PreparedImport.Board) async throws -> DescribedBoard {
         let rule = isRedis ? "latest" : "best"
         let lowestLeads =
-            (prepared.boards.count == 1 ? prepared.reader.lowestLeads : nil) ?? found.durations.contains(0)
+            self.lowestLeads ?? (prepared.boards.count == 1 ? prepared.reader.lowestLeads : nil)
+            ?? found.durations.contains(0)
         let columns = (0..<found.columnCount).map { index -> JSONValue in
             let type =
                 !isRedis && found.longIntegers.contains(index) && !found.fractions.contains(index)
@@ -73,15 +88,18 @@ struct ImportTargets {
             ]
             return isDuration ? column.merged(with: ["format": .string("duration_ms")]) : column
         }
-        let definition: JSONValue = [
-            "id": .string(id), "columns": .array(columns),
-            "dimensions": .strings(prepared.boards.count == 1 ? prepared.reader.dimensions : found.dimensions.sorted()),
-        ]
+        let levels = prepared.reader.levelDimensions(of: id)
+        let names = prepared.boards.count == 1 ? prepared.reader.dimensions : found.dimensions.sorted()
+        let dimensions = names.map { name -> JSONValue in
+            levels.contains(name) ? ["name": .string(name), "of": .string("run")] : .string(name)
+        }
+        let definition: JSONValue = ["id": .string(id), "columns": .array(columns), "dimensions": .array(dimensions)]
         let board: DescribedBoard = try await patiently {
             try await client.send(.post, "leaderboards", body: definition, as: DescribedBoard.self)
         }
         let leader = !lowestLeads ? "highest" : found.durations.contains(0) ? "shortest time" : "lowest"
-        Output.say("Created \(id): each user's \(rule) score counts, and the \(leader) leads.")
+        let scope = levels.isEmpty ? "" : " on each \(levels.joined(separator: " and "))"
+        Output.say("Created \(id): each user's \(rule) score\(scope) counts, and the \(leader) leads.")
         return board
     }
 }

@@ -12,8 +12,10 @@ package struct ScoreFile: Sendable {
     package var problem: String?
     /// The format and the role of each column, for people.
     package var report: [(String, String)] = []
+    /// The rows on the levels of each run dimension, for people.
+    package var levels: [(dimension: String, text: String)] = []
     package var warnings: [String] = []
-    /// Each submission's `line` is an index into `rows`, plus one.
+    /// Each submission's `line` is an index into `rows`, plus one. Its `requestKey` tells the clears of its level apart.
     package var batches: [SubmissionBatch] = []
     /// Row numbers in the file.
     package var rows: [Int] = []

@@ -33,7 +33,7 @@ package struct ImportTally: Sendable {
 extension LeaderboardActions {
     /// Enters scores in order. After an error, a retry with the same `upload` skips those that were entered.
     ///
-    /// Precondition: all of them are for the leaderboard `id`.
+    /// Precondition: all of them are for the leaderboard `id`. A `requestKey` is the end of that score's key.
     package func importScores(_ batches: [SubmissionBatch], as upload: String, into id: String, by principal: Principal)
         async throws -> ImportTally
     {
@@ -68,7 +68,8 @@ extension LeaderboardActions {
         try await PlayerLinks(service, project: project.text).resolve(&allowed)
         // A key for each row, because a later attempt may have rows that this one's preview left out.
         for index in allowed.submissions.indices {
-            let key = allowed.append("\(upload)/\(allowed.submissions[index].line)".utf8)
+            let clear = allowed.string(allowed.submissions[index].requestKey)
+            let key = allowed.append("\(upload)\(clear)/\(allowed.submissions[index].line)".utf8)
             allowed.submissions[index].requestKey = key
         }
         let answers = try await service.submit(allowed, project: project.text, upload: nil)

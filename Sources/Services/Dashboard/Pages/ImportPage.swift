@@ -1,6 +1,7 @@
 import Formats
 import HummingbirdCore
 import Leaderboards
+import NodeCalls
 import PageParts
 import ShardModel
 import StoragePorts
@@ -17,8 +18,9 @@ struct ImportPage: DashboardPage {
 
     func render() -> HTML {
         let mistake = mistake()
-        let headings = ["player"] + definition.columns.map(\.name)
-        let optional = ["date"] + definition.dimensions(in: nil)
+        let level = BoardShape(definition).levelDimensions.prefix(1)
+        let headings: [String] = ["player"] + definition.columns.map(\.name) + level
+        let optional = ["date"] + definition.dimensions(in: nil).filter { !level.contains($0) }
         let form: HTML = """
             <form class="stack" method="post" action="\(boardPath)/import" enctype="multipart/form-data">
               <div class="input\(mistake.mark)"><label for="file">File</label><input id="file" name="file" type="file" required\(mistake.state(hint: "file-hint"))>
@@ -41,7 +43,9 @@ struct ImportPage: DashboardPage {
         let upload = try await Upload(context)
         if upload.bytes.isEmpty { throw AdminProblem(.invalidFields, "Choose a file that isn’t empty.") }
         let zone = TimeZoneRules(id: upload.form.trimmed("zone") ?? "UTC")
-        var file = await reader.read(upload.bytes, ImportOptions(upload.form, zone: zone ?? .utc), for: board)
+        var options = ImportOptions(upload.form, zone: zone ?? .utc)
+        options.boards[board.key.id] = try await shape(of: board, context)
+        var file = await reader.read(upload.bytes, options, for: board)
         file.removeUntimelyRows(for: board.definition, at: context.now)
         if zone == nil { file.problem = "Enter a time zone such as Europe/Oslo." }
         let attempt = upload.form.integer("attempt", in: ClientNumber.safeCounts) ?? Int(context.now.milliseconds)
@@ -52,6 +56,16 @@ struct ImportPage: DashboardPage {
             return preview.response
         }
         return await enter(preview, context)
+    }
+
+    private static func shape(of board: LeaderboardDescription, _ context: RequestContext) async throws -> BoardShape {
+        var shape = BoardShape(board.definition)
+        for dimension in shape.levelDimensions {
+            for level in try await context.service.levels(of: board.key, by: dimension) {
+                shape.levels[RowLevel(dimension: dimension, value: level.value)] = .init(clearedAt: level.clearedAt)
+            }
+        }
+        return shape
     }
 
     private static func enter(_ preview: ImportPreview, _ context: RequestContext) async -> Response {
@@ -109,6 +123,9 @@ extension ImportOptions {
         dateOrder = form["dates"].flatMap(DateOrder.init)
         unit = form["unit"].flatMap(DurationUnit.init)
         hasLiteralUsers = form["users"] == "literal"
+        levelColumn = form["level-column"]
+        level = form.trimmed("level").map { .named($0) } ?? form["no-level"].map(ImportOptions.Level.init)
+        hasLiteralLevels = form["level-names"] == "literal"
         if form["operator"] == "set" { self.operator = .set }
     }
 }
@@ -123,6 +140,11 @@ extension View {
               <h1 class="say">\(heading)</h1><p class="also">\(remark)</p></div></header>
             \(main)
             """)
+    }
+
+    func levelCounts(of file: ScoreFile) -> HTML? {
+        listSection(
+            "Rows on each level", file.levels.map { "<li><strong>\($0.dimension)</strong> <bdi>\($0.text)</bdi></li>" })
     }
 
     /// Lists why the first of `count` rows aren't imported.

@@ -51,7 +51,7 @@ struct ImportPreview: View {
             """
             <form method="post" action="\(boardPath)/import" enctype="multipart/form-data"><button hidden>Update</button>
               <input type="hidden" name="attempt" value="\(attempt)"><input type="hidden" name="content" value="\(base64URL(upload.bytes))">
-              <div class="wide page split">\(alert)\(rowProblems(file.badRows, of: file.badRowCount, "will be left out"))\(isReady ? sample : nil)\(report)
+              <div class="wide page split">\(alert)\(rowProblems(file.badRows, of: file.badRowCount, "will be left out"))\(isReady ? sample : nil)\(levelCounts(of: file))\(report)
               <div class="beside">\(options)</div></div></form>
             """)
     }
@@ -100,6 +100,15 @@ struct ImportPreview: View {
         var fields = [choice("player", "Player column", names)]
         fields += columns.indices.map {
             choice("score-\($0)", columns.count == 1 ? "Score column" : "Column for \(columns[$0].name)", names)
+        }
+        if !board.definition.runDimensions.isEmpty {
+            fields += [
+                choice("level-column", "Level column", names), input("level", "Level of all rows", usual: ""),
+                choice(
+                    "no-level", "Rows without a level",
+                    [("above", "Use the level above"), ("none", "Count them on no level")]),
+                choice("level-names", "Level names", [("literal", "As written, even if they look misspelt")]),
+            ]
         }
         fields += [
             choice("time", "Time column", [("none", "None: count them as of now")] + names),

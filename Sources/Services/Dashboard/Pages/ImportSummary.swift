@@ -37,7 +37,7 @@ struct ImportSummary: View {
             "<a href=\"\(boardPath)\">See the ranking</a>, or <a href=\"\(boardPath)/import\">import another file</a>.",
             """
             <div class="wide page split"><section><h2>\(Words.count(file.scoreCount + file.badRowCount, "row"))</h2><ul class="marks">\(items)</ul>\(late)\(skipped)\(names)</section>
-            \(rowProblems(reasons, of: tally.refused.count, "refused"))\(rowProblems(file.badRows, of: file.badRowCount, "left out"))</div>
+            \(levelCounts(of: file))\(rowProblems(reasons, of: tally.refused.count, "refused"))\(rowProblems(file.badRows, of: file.badRowCount, "left out"))</div>
             """)
     }
 

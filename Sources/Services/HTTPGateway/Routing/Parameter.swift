@@ -20,7 +20,7 @@ enum Parameter: String, CaseIterable {
     case boardID = "board"
     /// Likewise. Its value is itself a query.
     case subscription
-    /// A visitor's choice on a public page.
+    /// A visitor's choice on a public page, or the level of an upload's rows.
     case level
     case lastEvent = "last_event_id"
     case ageMax = "max_age_ms"
@@ -34,6 +34,8 @@ enum Parameter: String, CaseIterable {
     case atColumn = "at_column"
     case literalUsers = "literal_users"
     case leaderboardColumn = "leaderboard_column"
+    case levelColumn = "level_column"
+    case literalLevels = "literal_levels"
     case header, clock, login
 
     /// Compares the cases. The default would compare their names.

@@ -168,7 +168,15 @@ private struct Upload: Sendable {
         guard inquiry.caller.mayUse(leaderboard: id.utf8) else { return nil }
         do throws(ServiceError) {
             let key = LeaderboardKey(project: inquiry.project, id: id)
-            return BoardShape(try await responder.service.describe(key).value.definition)
+            var shape = BoardShape(try await responder.service.describe(key).value.definition)
+            for dimension in shape.levelDimensions {
+                let levels = try await responder.service.levels(
+                    of: key, by: dimension, pageCountMax: 1, seenBy: inquiry.caller.viewer)
+                for level in levels {
+                    shape.levels[RowLevel(dimension: dimension, value: level.value)] = .init(clearedAt: level.clearedAt)
+                }
+            }
+            return shape
         } catch {
             if Problem(error).isTransient { throw Problem(error) }
             return nil

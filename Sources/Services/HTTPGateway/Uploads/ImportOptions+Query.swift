@@ -5,7 +5,7 @@ import Leaderboards
 extension ImportOptions {
     static let parameters: [Parameter] = [
         .leaderboard, .decimal, .dates, .timeZone, .unit, .userColumn, .scoreColumn, .atColumn, .ignore, .literalUsers,
-        .leaderboardColumn, .header, .clock, .login,
+        .leaderboardColumn, .header, .clock, .login, .level, .levelColumn, .literalLevels,
     ]
 
     init(_ query: Query) throws(Problem) {
@@ -20,6 +20,8 @@ extension ImportOptions {
         (leaderboardColumn, login) = (query[.leaderboardColumn], query[.login])
         if query[.header] != nil { hasHeader = try query.flag(.header) }
         hasLiteralUsers = try query.flag(.literalUsers)
+        (level, levelColumn) = (query[.level].map(ImportOptions.Level.init), query[.levelColumn])
+        hasLiteralLevels = try query.flag(.literalLevels)
         guard let zone = TimeZoneRules(id: query[.timeZone] ?? "UTC") else {
             throw Problem(invalid: .timeZone, "It must be a time zone such as Europe/Oslo.")
         }

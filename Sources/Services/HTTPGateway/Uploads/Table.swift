@@ -14,6 +14,9 @@ struct Table {
     /// Returns nil for a leaderboard that doesn't exist, or that the caller may not use.
     private let describe: @Sendable (String) async throws(Problem) -> BoardShape?
     private var described: Set<String> = []
+    private var knownLevelCount = 0
+    /// The levels of the last row, and its line.
+    private var above: (levels: [Int: Cell], line: UInt64) = ([:], 0)
     private var separator = UInt8(ascii: ",")
     private var names: [String] = []
     private var headerLine: UInt64 = 0
@@ -30,6 +33,7 @@ struct Table {
     private static let waitingLineCountMax = 50_000
     private static let waitingByteCountMax = 2 << 20
     private static let describedCountMax = 1000
+    private static let knownLevelCountMax = 20_000
     private static let missingNames = JSONError(
         .missingField,
         "No row has the names of the columns. Call them user and score, or add user_column and score_column to the query. If there is no header, add header=false."
@@ -71,16 +75,20 @@ struct Table {
             reader?.forgetBoards()
         }
         let hadHeader = reader != nil
-        let rows = takeRows(of: &part)
-        for row in rows {
-            if let id = reader?.neededBoard(for: row.cells), let board = try await newBoard(id) {
-                reader?.learn(board, of: id)
-            }
+        var rows = takeRows(of: &part)
+        for (index, row) in rows.enumerated() {
+            guard let reader else { break }
+            let id = reader.namedBoard(row.cells)
+            if !described.contains(id), let board = try await newBoard(id) { reader.learn(board, of: id) }
+            guard options.level == .above else { continue }
+            // An unreadable line in between may have named another level.
+            above = (row.line == above.line + 1 ? above.levels : [:], row.line)
+            rows[index].cells = reader.filled(row.cells, above: &above.levels)
         }
         do throws(ImportProblem) {
             if !hadHeader { try reader?.checkColumns() }
             for row in rows { try reader?.survey(row.cells) }
-            try reader?.checkRanks()
+            try reader?.conclude()
         } catch {
             fault = JSONError(error)
             if !hadHeader, headerLine > 0 { part.refuse(headerLine, JSONError(error)) }
@@ -91,7 +99,10 @@ struct Table {
 
     private mutating func newBoard(_ id: String) async throws(Problem) -> BoardShape? {
         guard LeaderboardDefinition.isID(id.utf8), described.insert(id).inserted else { return nil }
-        return try await describe(id)
+        guard var board = try await describe(id) else { return nil }
+        knownLevelCount += board.levels.count
+        if knownLevelCount > Self.knownLevelCountMax { board.levels = [:] }
+        return board
     }
 
     private mutating func takeRows(of part: inout UploadPart) -> [Row] {

@@ -40,12 +40,22 @@ struct JSONRecord {
                 count += 1
                 try flatten(&scanner, as: "\(name).\(count)", budget)
             }
-        case .string: fields.append((name, .text(try scanner.wholeString())))
-        case let kind:
-            let start = scanner.offset
-            try scanner.skipValue()
-            let text = kind == .null ? "" : String(decoding: scanner.bytes[start..<scanner.offset], as: UTF8.self)
-            fields.append((name, kind == .number ? .number(text) : .text(text)))
+        default: fields.append((name, try Cell(reading: &scanner)))
         }
+    }
+}
+
+extension Cell {
+    /// Takes the next value. An object or an array becomes its text.
+    init(reading scanner: inout JSONScanner) throws {
+        let kind = try scanner.kind()
+        guard kind != .string else {
+            self = .text(try scanner.wholeString())
+            return
+        }
+        let start = scanner.offset
+        try scanner.skipValue()
+        let text = kind == .null ? "" : String(decoding: scanner.bytes[start..<scanner.offset], as: UTF8.self)
+        self = kind == .number ? .number(text) : .text(text)
     }
 }

@@ -7,7 +7,7 @@ package struct DescribedBoard: Decodable, Sendable {
         let name: String
         package let type: String
         let `operator`: String
-        let order: String
+        package let order: String
         let format: String?
         let min: Double?
         let max: Double?
@@ -34,6 +34,15 @@ package struct DescribedBoard: Decodable, Sendable {
         }
     }
 
+    struct Standings: Decodable {
+        let dimension: String?
+        let points: [Double]?
+    }
+
+    private enum CodingKeys: CodingKey {
+        case columns, windows, entryCount, createdAt, tie, standings, version, dimensions, tournament
+    }
+
     private struct Contest: Decodable {
         let cohortSize: Int?
     }
@@ -43,9 +52,12 @@ package struct DescribedBoard: Decodable, Sendable {
     package let entryCount: Int
     package let createdAt: String
     let tie: String?
+    let standings: Standings?
     private let version: Int
     private let dimensions: [Dimension]?
     private let tournament: Contest?
+    /// From the list of levels, which is another request.
+    package var levels: [RowLevel: BoardShape.Level] = [:]
 
     /// A sorted set of the Redis protocol, which has no definition.
     package var isPlainSet: Bool { version == 0 }
@@ -55,7 +67,7 @@ package struct DescribedBoard: Decodable, Sendable {
     package func has(operator name: String) -> Bool { columns.contains { $0.operator == name } }
 
     package var shape: BoardShape {
-        BoardShape(
+        var shape = BoardShape(
             columns: columns.map {
                 .init(
                     name: $0.name, format: $0.format.flatMap(Notation.Format.init(rawValue:)),
@@ -63,7 +75,9 @@ package struct DescribedBoard: Decodable, Sendable {
             },
             dimensions: dimensionNames.filter {
                 $0 != Tournament.cohortDimension || tournament?.cohortSize == nil
-            })
+            }, runDimensions: Set(runDimensions), standingsDimension: standings?.dimension)
+        shape.levels = levels
+        return shape
     }
 }
 

@@ -9,18 +9,29 @@ package struct ImportBatch: Sendable {
         /// Offsets in `text`.
         let start: Int32
         let end: Int32
-        /// An earlier row has the same user and leaderboard.
+        /// An earlier row has the same user, leaderboard and levels.
         var isMerged: Bool
+        /// Identifies the last clear of its levels.
+        let clear: Int32?
+        /// It is dated before that clear.
+        let isDespiteClear: Bool
     }
 
     let text: [UInt8]
     let lines: ArraySlice<Line>
+    /// Set if it has only the lines of one cleared level. Their idempotency keys include it.
+    package var clearName: String?
+
+    /// Whether another batch sends the line. Here it only holds a place, as an empty object that the node refuses.
+    func isPlaceholder(_ line: Line) -> Bool { line.clear != nil && clearName == nil }
 
     /// The places of the lines in their part.
     package var places: Range<Int> { lines.indices }
 
     package var halves: [ImportBatch] {
-        [lines.prefix(lines.count / 2), lines.dropFirst(lines.count / 2)].map { ImportBatch(text: text, lines: $0) }
+        [lines.prefix(lines.count / 2), lines.dropFirst(lines.count / 2)].map {
+            ImportBatch(text: text, lines: $0, clearName: clearName)
+        }
     }
 
     /// The body for `POST /v1/scores/update`.
@@ -35,7 +46,15 @@ package struct ImportBatch: Sendable {
         text.withUnsafeBytes { text in
             for place in places {
                 if place != lines.startIndex { body.write(UInt8(ascii: ",")) }
-                body.write(bytes: text.part(Int(lines[place].start)..<Int(lines[place].end)))
+                let line = lines[place]
+                if isPlaceholder(line) {
+                    body.write(bytes: Array("{}".utf8))
+                } else if line.isDespiteClear {
+                    body.write(bytes: text.part(Int(line.start)..<Int(line.end) - 1))
+                    body.write(bytes: Array(#","despite_clear":true}"#.utf8))
+                } else {
+                    body.write(bytes: text.part(Int(line.start)..<Int(line.end)))
+                }
             }
         }
         body.write(bytes: Array("]}".utf8))

@@ -44,7 +44,7 @@ package final class ImportLedger {
     package func settle(_ batch: ImportBatch, _ response: [UInt8]) throws {
         for (lines, result) in try results(of: batch, in: response) {
             if let reason = result.reason {
-                for line in lines { count(line.row, as: .refused, reason) }
+                for line in lines where !batch.isPlaceholder(line) { count(line.row, as: .refused, reason) }
             } else if let window = result.lateWindow {
                 let (name, season) = (window["window"]?.string ?? "", window["season"]?.string ?? "")
                 for line in lines {

@@ -17,13 +17,18 @@ package final class PreparedImport {
         package var minutes: Set<Int64> = []
         /// The rows' overrides, and nil for rows without one.
         package var operators: Set<String?> = []
+        package var levels = LevelCounts()
+        /// Whether a row may meet an entry from before the import. A row on an empty level doesn't.
+        package var meetsEntries = false
+        /// Nil for a new leaderboard.
+        package let shape: BoardShape?
         /// Those of the last row, which the sets have.
         fileprivate var noted: (operator: String?, minute: Int64?)
         fileprivate let id: String
         /// For the hashes of its users.
         fileprivate let seed = UInt64.random(in: 0 ... .max)
 
-        fileprivate init(_ id: String) { self.id = id }
+        fileprivate init(_ id: String, shape: BoardShape?) { (self.id, self.shape) = (id, shape) }
     }
 
     /// Bounds memory. Beyond it, the merged rows of further users count as entered or unchanged.
@@ -57,12 +62,12 @@ package final class PreparedImport {
         var lastSurveyed = source.hasTexts ? leadingRowCount : .max
         while true {
             let (prepared, revision) = (try PreparedImport(reader, targets, keepsRefusals), reader.revision)
-            try source.forEachRow { number, cells in
+            try reader.forEachRow(of: source) { number, cells in
                 let parsed = number > lastSurveyed ? try reader.survey(cells) : nil
                 if reader.revision == revision { try prepared.add(cells, parsed, number) }
             }
             lastSurveyed = .max
-            try reader.checkRanks()
+            try reader.conclude()
             guard reader.revision == revision else { continue }
             try prepared.finish()
             return prepared
@@ -112,7 +117,8 @@ package final class PreparedImport {
 
     private func add(_ row: ScoreRow, _ number: Int) {
         let board = board(row.leaderboard)
-        append(row, number, userHash: row.user.scanned { HashSet.hash(of: $0, seed: board.seed) })
+        let seed = row.levels.isEmpty ? board.seed : board.seed ^ UInt64(truncatingIfNeeded: row.levels.hashValue)
+        append(row, number, userHash: row.user.scanned { HashSet.hash(of: $0, seed: seed) })
         if rowCount < 3 { samples.append(("row \(number)", writer.text)) }
         rowCount += 1
         board.note(row)
@@ -120,7 +126,7 @@ package final class PreparedImport {
 
     private func board(_ id: String) -> Board {
         if let last, last.id == id { return last }
-        let board = boards[id] ?? Board(id)
+        let board = boards[id] ?? Board(id, shape: targets[id]?.shape)
         (boards[id], last) = (board, board)
         return board
     }
@@ -128,7 +134,14 @@ package final class PreparedImport {
     private func append(_ row: ScoreRow, _ number: Int, userHash: UInt64?) {
         writer.removeAll(keepingAtMost: .max)
         row.write(to: &writer)
-        scores.append(writer.written, row: number, userHash: userHash)
+        scores.append(writer.written, row: number, userHash: userHash, clear: row.levels.isEmpty ? nil : clear(of: row))
+    }
+
+    private func clear(of row: ScoreRow) -> LineSpool.Clear? {
+        guard let time = board(row.leaderboard).shape?.lastClear(of: row) else { return nil }
+        var hash = SHA256()
+        hash.update(([row.leaderboard, "\(time.milliseconds)"] + row.levels.map(\.value)).joined(separator: "\n").utf8)
+        return .init(name: hash.digest.bytes.prefix(8).hexadecimal, isLater: row.at.map { $0 <= time } == true)
     }
 }
 
@@ -142,6 +155,10 @@ extension PreparedImport.Board {
         noted = (row.operator, minute)
         rowCount += 1
         columnCount = row.scores.count
+        if !row.levels.isEmpty { levels.add(row) }
+        if !meetsEntries {
+            meetsEntries = row.levels.allSatisfy { shape?.levels[$0].map { $0.playerCount != 0 } == true }
+        }
         for dimension in row.dimensions { dimensions.insert(dimension.name) }
         for index in 0..<row.scores.count {
             let score = row.scores.value(index)

@@ -37,7 +37,7 @@ package final class RefusedRowsFile {
         _ = ftruncate(fileno(file), 0)
         writeLine("\u{FEFF}" + header.joined(separator: separator))
         if !refusals.isEmpty {
-            try source.forEachRow { number, row in
+            try prepared.reader.forEachRow(of: source) { number, row in
                 guard let reason = refusals[number] else { return }
                 var cells = (0..<max(names.count, row.count)).map { row[cell: $0].csv(hasCommas: hasCommas) }
                 cells.replaceSubrange(width..<names.count, with: board + [TableCell.text("row \(number): \(reason)")])

@@ -12,16 +12,19 @@ extension ScoreFile {
     mutating func read(_ source: any ScoreSource, _ options: ImportOptions, for board: LeaderboardDescription) throws {
         let reader = try RowReader(source, options, usualBoard: board.key.id)
         try reader.survey(source)
-        try reader.checkRanks()
+        try reader.conclude()
         try reader.check(against: board.definition)
-        var hash = SHA256()
-        try source.forEachRow { number, cells in
+        let shape = options.boards[board.key.id]
+        var (hash, counts) = (SHA256(), LevelCounts())
+        try reader.forEachRow(of: source) { number, cells in
             do throws(ImportProblem) {
                 guard let row = try reader.read(cells) else { return }
                 hash.update(row.json + [10])
                 rows.append(number)
                 if batches.last?.count ?? Self.batchCountMax == Self.batchCountMax { batches.append(SubmissionBatch()) }
-                try batches[batches.count - 1].add(row, line: rows.count, to: board.definition)
+                try batches[batches.count - 1].add(
+                    row, line: rows.count, to: board.definition, clearedAt: shape?.lastClear(of: row))
+                counts.add(row)
             } catch {
                 if reader.mixesBoards {
                     throw ImportProblem("The file has several leaderboards. Split it, or use laurel import.")
@@ -32,6 +35,7 @@ extension ScoreFile {
         }
         batches.removeAll { $0.count == 0 }
         (report, warnings) = ([("format", source.kind)] + reader.report, reader.warnings)
+        levels = counts.report(for: shape)
         hash.update(board.createdAt.description.utf8)
         digest = "import-" + hash.digest.bytes.prefix(16).hexadecimal
     }
@@ -50,7 +54,9 @@ extension RowReader {
 }
 
 extension SubmissionBatch {
-    fileprivate mutating func add(_ row: ScoreRow, line: Int, to definition: LeaderboardDefinition)
+    fileprivate mutating func add(
+        _ row: ScoreRow, line: Int, to definition: LeaderboardDefinition, clearedAt: Timestamp?
+    )
         throws(ImportProblem)
     {
         var submission = Submission()
@@ -72,6 +78,7 @@ extension SubmissionBatch {
             terms.override = SubmissionTerms.Override(rawValue: name)
             submission.terms = append(terms.encoded)
         }
+        if let clearedAt { submission.requestKey = append("-\(clearedAt.milliseconds)".utf8) }
         submissions.append(submission)
     }
 }

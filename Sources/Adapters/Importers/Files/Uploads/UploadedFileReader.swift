@@ -36,7 +36,7 @@ package final class UploadedFileReader: ScoreFileReader {
     {
         var (file, options) = (ScoreFile(), options)
         (options.leaderboard, options.channel) = (board.key.id, .dashboard)
-        options.boards = [board.key.id: BoardShape(board.definition)]
+        options.boards = [board.key.id: options.boards[board.key.id] ?? BoardShape(board.definition)]
         do {
             let budget = ReadBudget.upload
             let source = try BoundedSource(scoreSource(.memory(bytes), options, budget), budget)
@@ -64,6 +64,7 @@ private struct BoundedSource: ScoreSource {
     var names: [String] { source.names }
     var hasTexts: Bool { source.hasTexts }
     var prefersPoints: Bool { source.prefersPoints }
+    var hasOwnNames: Bool { source.hasOwnNames }
 
     func forEachRow(_ body: (Int, [Cell]) throws -> Void) throws {
         var count = 0

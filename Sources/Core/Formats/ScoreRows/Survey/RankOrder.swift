@@ -6,8 +6,8 @@ struct RankOrder {
         let rank: Int
         let score: Double
         let text: String
-        /// The leaderboard and the dimensions' values.
-        let group: [String]
+        /// A hash of the leaderboard and the dimensions' values.
+        let group: Int
     }
 
     private struct Trend {
@@ -57,8 +57,7 @@ struct RankOrder {
     /// Describes two rows that go against the others.
     var contradiction: String? {
         guard let (first, second) = trends[trends[1].count < trends[0].count ? 1 : 0].example else { return nil }
-        return
-            "The ranks don't follow the scores: rank \(first.rank) has \(quoted(first.text)), and rank \(second.rank) has \(quoted(second.text))."
+        return "rank \(first.rank) has \(quoted(first.text)), and rank \(second.rank) has \(quoted(second.text))."
     }
 
     /// Whether a score is better than all ranked ones, or than any.

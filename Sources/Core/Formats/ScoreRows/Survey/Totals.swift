@@ -35,9 +35,11 @@ struct Totals {
         }
     }
 
-    private static let subtotalCountMax = 10_000
+    private let subtotalCountMax: Int
     private var (table, section) = (Sum(), Sum())
     private var subtotals: Set<Double> = []
+
+    init(subtotalCountMax: Int) { self.subtotalCountMax = subtotalCountMax }
 
     mutating func add(_ score: Double, _ label: Label?) {
         guard let label else {
@@ -45,7 +47,7 @@ struct Totals {
             return section.add(score)
         }
         guard table.explains(score, label) || section.explains(score, label) else { return }
-        if subtotals.count < Self.subtotalCountMax { subtotals.insert(score) }
+        if subtotals.count < subtotalCountMax { subtotals.insert(score) }
         if label == .total { section = Sum() }
     }
 

@@ -9,6 +9,7 @@ struct Workbook: ScoreSource {
     private let parts: WorkbookParts
     private let budget: ReadBudget
     private var header = Header()
+    private var merges = MergedCells()
 
     var hasTexts: Bool { true }
     var names: [String] { header.names }
@@ -31,6 +32,8 @@ struct Workbook: ScoreSource {
             throw sheetChoice(among: parts.sheets.map { quoted($0.title) + ($0.isHidden ? " (hidden)" : "") })
         }
         self = candidates[0]
+        // A score that spans several rows may be their sum.
+        merges = try MergedCells(in: sheet, below: header.number, except: ColumnMap.scores(in: names, options))
     }
 
     private init(
@@ -47,9 +50,10 @@ struct Workbook: ScoreSource {
     }
 
     func forEachRow(_ body: (Int, [Cell]) throws -> Void) throws {
+        var merges = merges
         try scan { number, row in
             // Cells beside the table are notes.
-            if number > header.number { try body(number, Array(row.prefix(names.count))) }
+            if number > header.number { try body(number, merges.filled(Array(row.prefix(names.count)), at: number)) }
         }
     }
 
@@ -83,7 +87,7 @@ struct Workbook: ScoreSource {
     }
 
     /// The index of the column in a reference such as AB7.
-    private static func column(of reference: String) -> Int? {
+    static func column(of reference: String) -> Int? {
         let letters = reference.utf8.prefix(3).prefix { 65...90 ~= $0 }
         return letters.isEmpty ? nil : letters.reduce(0) { $0 * 26 + Int($1) - 64 } - 1
     }

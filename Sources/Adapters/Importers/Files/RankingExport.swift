@@ -20,10 +20,11 @@ package struct RankingExport {
     private var rowCount = 0
 
     /// - Parameter withNames: if false, a table has names only if its first page does
-    package init(_ format: Format, columnCount: Int, withNames: Bool = false) {
+    package init(_ format: Format, of board: DescribedBoard, isStandings: Bool, withNames: Bool) {
         hasNameColumn = withNames
         self.format = format
-        scoreNames = columnCount == 1 ? ["score"] : (0..<columnCount).map { "scores.\($0 + 1)" }
+        let own = board.columns.count == 1 ? ["score"] : board.columns.indices.map { "scores.\($0 + 1)" }
+        scoreNames = isStandings ? [board.standings?.points == nil ? "total" : "points", "levels"] : own
     }
 
     /// Whether entries have moved between pages, so that some may be missing.

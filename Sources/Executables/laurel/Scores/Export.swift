@@ -39,7 +39,7 @@ struct Export: AsyncParsableCommand {
             throw ValidationError("Exports list players. Use --ranking scores, or laurel groups list for the clans.")
         }
         let isStandings = ranking.standings || ranking.ranking == "standings"
-        var export = RankingExport(format, columnCount: isStandings ? 2 : board.columns.count, withNames: names)
+        var export = RankingExport(format, of: board, isStandings: isStandings, withNames: names)
         var cursor: String?
         repeat {
             let rows: [(String, String?)] = [("limit", "1000"), ("metadata", "true"), ("cursor", cursor)]

@@ -167,7 +167,7 @@ class Levels(FileTest):
 
     def test_the_dashboard_imports_a_cleared_level_again(self) -> None:
         self.create(columns=SUM, dimensions=[TRACK])
-        rows = table("track,user,score / alps,ann,1 / oval,ann,2")
+        rows = table("track,user,score,date / alps,ann,1,2024-05-01 / oval,ann,2,2024-05-02")
         self.load(rows)
         self.do("POST", "/v1/leaderboards/race/levels/alps/clear")
         self.assertIn("1 score imported", self.load(rows))

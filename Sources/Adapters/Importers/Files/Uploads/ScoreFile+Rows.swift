@@ -73,11 +73,10 @@ extension SubmissionBatch {
         let texts: [String] = row.dimensions.flatMap { [$0.name, $0.value] }
         submission.attributes = append(texts.flatMap { [UInt8($0.utf8.count)] + $0.utf8 })
         if let metadata = row.metadata { submission.metadata = append(metadata.utf8) }
-        if let name = row.operator {
-            var terms = terms(of: submission)
-            terms.override = SubmissionTerms.Override(rawValue: name)
-            submission.terms = append(terms.encoded)
-        }
+        var terms = SubmissionTerms()
+        terms.override = row.operator.flatMap(SubmissionTerms.Override.init)
+        if let at = row.at, let clearedAt { terms.isDespiteClear = at <= clearedAt }
+        if row.operator != nil || terms.isDespiteClear { submission.terms = append(terms.encoded) }
         if let clearedAt { submission.requestKey = append("-\(clearedAt.milliseconds)".utf8) }
         submissions.append(submission)
     }

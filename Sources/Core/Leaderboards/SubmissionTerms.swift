@@ -39,9 +39,11 @@ package struct SubmissionTerms: Hashable, Sendable {
         package let window: String?
         package let score: Score
         package let at: Timestamp
+        /// False if it comes from a run on another level.
+        package let isOwn: Bool
 
-        package init(window: String?, score: Score, at: Timestamp) {
-            (self.window, self.score, self.at) = (window, score, at)
+        package init(window: String?, score: Score, at: Timestamp, isOwn: Bool) {
+            (self.window, self.score, self.at, self.isOwn) = (window, score, at, isOwn)
         }
     }
 

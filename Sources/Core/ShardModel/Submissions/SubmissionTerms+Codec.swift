@@ -32,7 +32,7 @@ extension SubmissionTerms: ByteCoded {
 }
 
 extension SubmissionTerms.Derived: FieldCoded {
-    package static let layout = Layout(Self.init, .optionalText(\.window), .value(\.score), .time(\.at))
+    package static let layout = Layout(Self.init, .optionalText(\.window), .value(\.score), .time(\.at), .flag(\.isOwn))
 }
 
 // A condition: the optional window, u8 0 for any entry, 1 for none or 2 for one that exists, and three scores.

@@ -7,9 +7,7 @@ import ShardModel
 struct LevelCorrection {
     /// The terms to log.
     let terms: [UInt8]
-    private var entries: [(season: SeasonName?, entry: StoredEntry)] = []
-    /// The rankings in which a run on another level takes over.
-    private var takenOver: [SeasonName] = []
+    private var entries: [(season: SeasonName?, entry: StoredEntry, isOwn: Bool)] = []
 
     /// Nil for any other score. Precondition: the levels are in memory.
     @inline(never)
@@ -39,19 +37,22 @@ struct LevelCorrection {
                         ?? shard.levels(of: whole, having: user).filter { $0 !== level && whole.isSibling($0, of: key) }
                     return siblings?.compactMap { $0.storedEntry(of: user, in: season) } ?? []
                 }
-                entries.append((season, derived))
-                if derived.at != new.at { takenOver.append(season ?? .allTimeRanking) }
+                entries.append((season, derived, derived.at == new.at))
             } catch { throw .score(error) }
         }
         terms.override = .setOnLevel
-        terms.derived = entries.map { .init(window: $0.season?.window, score: $0.entry.score, at: $0.entry.at) }
+        terms.derived = entries.map {
+            .init(window: $0.season?.window, score: $0.entry.score, at: $0.entry.at, isOwn: $0.isOwn)
+        }
         self.terms = terms.encoded
     }
 
     /// Call this after the score. An entry that comes from another level gets that one's metadata, and no attachment.
     func finish(for user: [UInt8], in whole: Leaderboard, of shard: Shard, into record: inout RecordBuilder) {
-        for (season, entry) in entries { shard.rewriteEntry(of: user, in: season, of: whole, to: entry, into: &record) }
-        whole.members.withholdAttachment(from: takenOver)
+        for (season, entry, _) in entries {
+            shard.rewriteEntry(of: user, in: season, of: whole, to: entry, into: &record)
+        }
+        whole.members.withholdAttachment(from: entries.filter { !$0.isOwn }.map { $0.season ?? .allTimeRanking })
         shard.drafts.refreshDraft(of: user, in: whole, into: &record)
     }
 }

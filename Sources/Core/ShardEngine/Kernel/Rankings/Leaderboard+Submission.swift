@@ -225,7 +225,7 @@ extension LeaderboardForm {
         let terms = SubmissionTerms(checked: operation.terms)
         if hasLevels, let derived = terms.derived.first(where: { $0.window == board.window }) {
             let state = EntryState(score: derived.score, at: derived.at)
-            return EntryChange(state, isAccepted: state != current, takesMetadata: true)
+            return EntryChange(state, isAccepted: derived.isOwn || state != current, takesMetadata: true)
         }
         guard let other = terms.override else { return nil }
         return try definition.combine(operation.score, at: operation.at, with: current, by: other)

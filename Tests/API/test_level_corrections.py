@@ -117,6 +117,17 @@ class Corrections(BoardTest):
         self.do("POST /levels/b/undo-clear")
         self.assertEqual(self.scores("struck", ranking="round:b"), {"ann": 30, "bob": 20})
 
+    def test_strikes_know_which_seasons_an_undo_missed(self):
+        self.start("missed", columns=SUM)
+        self.enter("ann", "a", 1)
+        self.do("POST /levels/b/clear")
+        self.enter("ann", "a", 2)
+        self.next_day()
+        self.do("POST /levels/b/undo-clear")
+        self.enter("ann", "a", 4)
+        self.strike("ann", 1)
+        self.assertEqual((self.scores("missed")["ann"], self.scores("missed", **DAY)["ann"]), (46, 12))
+
     def test_a_corrected_round_follows_a_clear(self):
         self.start("corrected")
         self.do("POST /levels/b/clear")

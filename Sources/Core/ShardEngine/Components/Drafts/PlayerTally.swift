@@ -74,6 +74,10 @@ struct PlayerTally {
             defer { rankings[target.ranking] = ranking }
             if isStruck { continue }
             if let clearedAt, !recount.wasSealed(target, at: clearedAt) { continue }
+            if target.own == nil, recount.whole.undoMissed(target.ranking, ofRunOn: levels, receivedAt: event.arrivedAt)
+            {
+                continue
+            }
             if let real = target.real, event.counts(after: realCutoff, by: real),
                 case let old = ranking.witness.map({ StoredEntry(score: $0.score, at: $0.at) }),
                 let change = try? real.combine(event, on: mixed, &ranking.shares.witness, with: old)

@@ -38,6 +38,8 @@ struct LevelID {
     /// The `Clear`s that have removed only one player's entries.
     func removalNote(of user: [UInt8]) -> [UInt8] { Note.levelRemovals(of: user) + note.dropFirst() }
 
+    var undoneNote: [UInt8] { key(Note.undoneClears) }
+
     private func key(_ letter: [UInt8]) -> [UInt8] {
         var key: [UInt8] = []
         key.reserveCapacity(3 + value.count)
@@ -60,6 +62,7 @@ extension LevelID {
 extension Note {
     static let levels: [UInt8] = [0xBF]
     static let clearingLevels: [UInt8] = [0xC0]
+    static let undoneClears: [UInt8] = [0xF5]
     fileprivate static let levelRemovals: [UInt8] = [0xF0]
 
     static func levelRemovals(of user: [UInt8]) -> [UInt8] {

@@ -135,7 +135,12 @@ extension LevelSettings {
 
 extension Levels: ShardComponent {
     static var storage: [ComponentStorage] {
-        [.notes(["\u{BF}": StoredLevel.self, "\u{C0}": nil, "\u{EE}": nil, "\u{F0}": [StoredLevel.Clear].self])]
+        [
+            .notes([
+                "\u{BF}": StoredLevel.self, "\u{C0}": nil, "\u{EE}": nil, "\u{F0}": [StoredLevel.Clear].self,
+                "\u{F5}": [UndoneClear].self,
+            ])
+        ]
     }
     static let payer = Payer.project
 

@@ -52,6 +52,14 @@ package struct LevelClearing {
         try whole.account?.require(Holdings(entries: level.clearedEntryCount))
         try shard.propose(.levelClear(whole, name), into: &record)
         try shard.levels.store(stored, as: id, in: whole, &record)
+        let now = whole.time(at: record.time)
+        let waiting = whole.seasons.filter {
+            !$0.isClosed && whole.awaitsClosing($0, at: now) && whole.willHaveResult($0)
+        }
+        let undone = UndoneClear(
+            clear: clear, undo: .init(arrivedBy: record.time, at: now, request: nil), waiting: waiting.map(\.name))
+        let all = Array((whole.undoneClears(of: id) + [undone]).suffix(StoredLevel.clearCountMax))
+        shard.setNote(id.undoneNote, all.encoded, in: whole, &record)
         shard.clearedEntries.postponeExpiry(in: level, &record)
         return start(.undo, id, of: whole, &record)
     }

@@ -31,8 +31,9 @@ struct AffectedRanking {
 
     /// Whether the score's level was cleared after it, while this ranking was open.
     func wasCleared(of score: RecordedScore, by user: [UInt8]) -> Bool {
-        whole.clearTime(ofRunOn: score.runDimensions ?? [], by: user, receivedAt: score.receivedAt).map(wasOpen(at:))
-            ?? false
+        let levels = score.runDimensions ?? []
+        return whole.clearTime(ofRunOn: levels, by: user, receivedAt: score.receivedAt).map(wasOpen(at:)) == true
+            || whole.undoMissed(slot?.name, ofRunOn: levels, receivedAt: score.receivedAt)
     }
 
     func wasOpen(at time: Timestamp) -> Bool {

@@ -49,7 +49,7 @@ struct StrikeEvidence {
             scores[$0].generation == scores[$0 - 1].generation && scores[$0].previous != nil
                 && scores[$0].previous != scores[$0 - 1].result
         }
-        if whole.hasManagedLevels || whole.hasLevelRemovals { accountForClears(in: whole) }
+        if whole.hasManagedLevels || whole.hasLevelRemovals || whole.hasUndoneClears { accountForClears(in: whole) }
         if whole.hasVoidScores { accountForVoidScores(in: whole) }
     }
 
@@ -64,7 +64,17 @@ struct StrikeEvidence {
     /// Clearing a level changes the all-time entry without an event, which explains the next gap.
     private mutating func accountForClears(in whole: Leaderboard) {
         clears = whole.clears(affecting: user)
-        let own = Set(scores.flatMap(\.levels)).flatMap { [user] in whole.clears(of: $0, affecting: user) }
+        let levels = Set(scores.flatMap(\.levels))
+        var own = levels.flatMap { [user] in whole.clears(of: $0, affecting: user) }
+        for undone in whole.undoneClears(of: levels) {
+            clears.append(.init(arrivedBy: undone.undo.arrivedBy, at: undone.clear.at, request: nil))
+            // Without a score in between, the undo has put back the entry that the next score finds.
+            if scores.contains(where: {
+                undone.clear.arrivedBy < $0.receivedAt && $0.receivedAt <= undone.undo.arrivedBy
+            }) {
+                own += [undone.clear, undone.undo]
+            }
+        }
         for time in own.map(\.arrivedBy).sorted() where scores[0].receivedAt <= time {
             if let index = gaps.firstIndex(where: { scores[$0].receivedAt >= time }) { gaps.remove(at: index) }
         }

@@ -58,6 +58,12 @@ class Corrections(BoardTest):
         self.assertEqual((self.scores("best")["ann"], self.scores("best", ranking="round:b")["ann"]), (10, 5))
         self.assert_lasts()
 
+    def test_a_clear_brings_no_corrected_score_back(self):
+        self.start("stale")
+        self.enter("ann", "a", 1, operator="set", at="2031-03-02T12:00:00Z")
+        self.do("POST /levels/b/clear")
+        self.assertEqual(self.scores("stale")["ann"], 1)
+
     def test_strikes_and_rerankings_know_what_was_set(self):
         self.start("history", columns=SUM)
         self.enter("ann", "a", 4, operator="set")

@@ -35,7 +35,13 @@ struct LevelRemainder {
             if found == nil { found = others() }
             var sources = found!.compactMap { $0.first { $0.season == season }?.entry }
             // A season may have a score without a level, and its entry needs an all-time one.
-            if season == nil, sources.isEmpty || !hasSums { sources += kept }
+            if season == nil, sources.isEmpty {
+                sources = kept
+            } else if season == nil, !hasSums {
+                // A level's own all-time entry stands for its seasons, and may be worse after a correction.
+                let known = found!.joined().map(\.entry.state)
+                sources += kept.filter { !known.contains($0.state) }
+            }
             let left = remove(share, in: columns, from: entry, leaving: merged(sources))
             changes.append((season, left))
             if let left { kept.append(left) }

@@ -135,7 +135,7 @@ final class PlayerTotals {
         }
         tally.levelCount += change
         let amount = arithmetic.amount(of: share.value, on: level)
-        guard arithmetic.rule.bestCount != nil else { return tally.sum.add(amount, isNegated: change < 0) }
+        guard arithmetic.rule.bestCount != nil else { return tally.sum.add(amount: amount, isNegated: change < 0) }
         let index = tally.amounts.partitioningIndex { !arithmetic.isBetter($0, than: amount) }
         if change < 0 { tally.amounts.remove(at: index) } else { tally.amounts.insert(amount, at: index) }
         amountCount += Int(change)
@@ -144,12 +144,12 @@ final class PlayerTotals {
     private func row(of tally: Tally, player: UInt32) -> Row {
         var (sum, levelCount) = (tally.sum, tally.levelCount)
         if let best = arithmetic.rule.bestCount {
-            for amount in tally.amounts.prefix(best) { sum.add(amount) }
+            for amount in tally.amounts.prefix(best) { sum.add(amount: amount) }
             // A sum ranks by its number of levels first, so those that are dropped must give no advantage.
             if arithmetic.placeCount == nil { levelCount = min(levelCount, Int32(best)) }
         }
         if !adjustments.isEmpty, let points = adjustments[members.name(of: player)] {
-            sum.add(arithmetic.amount(ofAdjustment: points))
+            sum.add(amount: arithmetic.amount(ofAdjustment: points))
         }
         // Totals that look the same are equal, however they are made up of doubles and units.
         let hasDoubles = arithmetic.hasDoubles

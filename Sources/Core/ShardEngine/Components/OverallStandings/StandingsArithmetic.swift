@@ -66,10 +66,10 @@ struct StandingsArithmetic {
 }
 
 extension ExactSum {
-    mutating func add(_ amount: StandingsArithmetic.Amount, isNegated: Bool = false) {
+    mutating func add(amount: StandingsArithmetic.Amount, isNegated: Bool = false) {
         switch amount {
         case .units(let units): add(units: isNegated ? -units : units)
-        case .decimal(let number): add(Column.Value.decimal(number), isNegated: isNegated)
+        case .decimal(let number): add(.decimal(number), isNegated: isNegated)
         }
     }
 }

@@ -8,7 +8,7 @@ from described.description import OPERATIONS
 from sweep.admin_routes import API as ADMIN_API
 from twin import admin_routes
 from twin.batch import INTERRUPTIONS, Batch
-from twin.definitions import EXTRA_FEATURES, FIRST_LEVEL_SEED, FIRST_RUN_SEED, WINNER_FEATURES
+from twin.definitions import EXTRA_FEATURES, FIRST_LEVEL_SEED, FIRST_RUN_SEED, MANAGING_FEATURES, WINNER_FEATURES
 from twin.events import Journal
 from twin.reviews import Moderation
 from twin.rewards import Payout
@@ -52,12 +52,16 @@ OUTCOMES = [
     "winner in car", "several prizes claimed", "rest of the prizes claimed", "missing_field", "clan reward.claimed",
     "result of standings", "result of clans", "result of cohort", "result of scores", "result of car", "passed in a cohort",
     "ranking_off", "ranking respelled", "ranking clans", "ranking cohort", "ranking standings", "ranking car",
-    "main ranking standings", "main ranking clans", "main ranking cohort", "main ranking scores"]
+    "main ranking standings", "main ranking clans", "main ranking cohort", "main ranking scores",
+    "set on one of several levels", "removed from a level", "level.undo-clear", "version_conflict", "unknown_level", "level.purge",
+    "purge in a closed season", "score despite a clear", "undeclared level refused", "declared level played", "declared level listed first",
+    "rival on a level", "worst level dropped", "level weighted", "level left out", "level with its own points",
+    "total adjusted", "listed for an adjustment", "adjustment forced", "adjustment kept with a place", "standings.remove-adjustment"]
 
 LEVEL_SEEDS = range(FIRST_LEVEL_SEED, FIRST_LEVEL_SEED + 6)
 RUN_SEEDS = range(FIRST_RUN_SEED, FIRST_RUN_SEED + 8)
 # Without these, a seed has the history for which it was chosen.
-LATER_FEATURES = {*EXTRA_FEATURES, *WINNER_FEATURES}
+LATER_FEATURES = {*EXTRA_FEATURES, *WINNER_FEATURES, *MANAGING_FEATURES}
 
 # Routes of docs/openapi.yaml, other than GET, that the twin needn't call.
 WITHOUT_STEP = {

@@ -37,7 +37,9 @@ class Attachments(Session):
         """`request` is the read of the top list that returned the entries."""
         for entry in entries:
             run = entry["metadata"]["run"]
-            if "attachment_bytes" in entry or int(run.partition(".")[2]) > self.rewritten_until:
+            is_derived = any(score.is_level_only and score.user == entry["user"] and score.body["metadata"]["run"] != run
+                             for score in self.board.scores)
+            if "attachment_bytes" in entry or (int(run.partition(".")[2]) > self.rewritten_until and not is_derived):
                 self.compare(request, entry, {"user": entry["user"], "attachment_bytes": self.attachment_sizes.get(run)})
             if "attachment_bytes" in entry and entry["user"] == self.user and self.count % 8 == 0:
                 path, _, query = request.partition("/top?metadata=true")

@@ -6,10 +6,11 @@ from datetime import date, datetime, timedelta
 
 from laureld import Document
 
+from twin.adjustments import Adjustment
 from twin.definitions import clans_name, has_cars
-from twin.entries import Entry, RefusedError, Score, combine, ranked, rounded, row_of, written
+from twin.entries import Entry, RefusedError, Score, ranked, rounded, row_of, written
 from twin.events import Journal
-from twin.levels import Levels
+from twin.levels import Clear, Levels
 from twin.reviews import Moderation
 from twin.seasons import OFFLINE_AGE, Season, Window
 from twin.snapshots import Snapshots
@@ -36,6 +37,7 @@ class Board:
         self.has_cars = has_cars(definition)
         self.cars: set[str] = set()
         self.levels = Levels()
+        self.adjustments: list[Adjustment] = []
         self.former_terms: list[tuple[datetime, Document, set[str]]] = []
         self.is_announcing = False
         """A season has just settled, and its levels may have yet to."""
@@ -79,6 +81,9 @@ class Board:
     def tables(self) -> list[Table]:
         return [self.all_time] + [season.table for season in self.seasons()]
 
+    def open_tables(self) -> list[Table]:
+        return [self.all_time] + [season.table for season in self.seasons() if not season.is_sealed]
+
     def rules(self, season: Season) -> Document:
         """The definition that applies to a season."""
         return season.definition or self.terms(season)[0]
@@ -101,6 +106,12 @@ class Board:
         """Those that have ended, and haven't closed."""
         return [season for season in self.seasons() if not (season.is_sealed or season.is_backfill)
                 and min(season.end, self.windows[season.window].closing(season)) <= now]
+
+    def ended_seasons(self, now: datetime) -> list[Season]:
+        return self.waiting_seasons(now) + [season for season in self.seasons() if season.is_sealed] + self.snapshots.taken
+
+    def listed_adjustments(self, user: str | None) -> list[Adjustment]:
+        return [each for each in self.adjustments if each.user not in self.stand_ins and user in (None, each.user)]
 
     def main_ranking(self, season: Season | None, *, is_result: bool = False) -> str | None:
         """None if each level has its own leader. The model's first rule for groups is that of `clan`."""
@@ -172,16 +183,27 @@ class Board:
                 return True
         return len((self.used_cars() | {body.get("dimensions", {}).get("car") for body in bodies}) - {None}) > SMALL_RUN_VALUES
 
-    def check_bounds(self, body: Document, now: datetime) -> None:
+    def check_declared(self, car: str | None) -> None:
+        """For a player."""
+        if car and self.definition.get("only_declared_levels"):
+            self.seen["declared level played" if car in self.levels.settings else "undeclared level refused"] += 1
+            if car not in self.levels.settings:
+                raise RefusedError("invalid_value")
+
+    def check_bounds(self, body: Document, now: datetime, *, by_player: bool = False) -> None:
         """And whatever else a level requires."""
         column = self.definition["columns"][0]
         if (value := rounded(body["scores"][0], column)) > column.get("max", 1000):
             raise RefusedError("score_out_of_bounds")
         if car := body.get("dimensions", {}).get("car"):
-            self.levels.admit(car, value, datetime.fromisoformat(body["at"]) if "at" in body else now)
+            if by_player:
+                self.check_declared(car)
+            at = datetime.fromisoformat(body["at"]) if "at" in body else now
+            self.levels.admit(car, value, None if body.get("despite_clear") else at)
+            self.seen["score despite a clear"] += at < self.levels.cleared_at.get(car, at)
 
-    def check_terms(self, body: Document, seasons: dict[Season, bool], now: datetime) -> None:
-        self.check_bounds(body, now)
+    def check_terms(self, body: Document, seasons: dict[Season, bool], now: datetime, *, by_player: bool = False) -> None:
+        self.check_bounds(body, now, by_player=by_player)
         builds = self.definition["builds"]
         if body.get("build") in builds["refused"] or (builds["required"] and "build" not in body):
             raise RefusedError("build_refused")
@@ -196,14 +218,18 @@ class Board:
                    for window in self.windows.values() for season in [window.at(at)]
                    if season.start <= at < season.end or season.start <= granted < season.end}
         self.seen.update({"offline too long": granted > at, "late for a player": by_player and any(seasons.values())})
-        self.check_terms(body, seasons, now)
+        self.check_terms(body, seasons, now, by_player=by_player)
         if self.exceeds_limits([body], [], now):
             raise RefusedError("limit_reached")
         if self.tournament:
             self.tournament.admit(body["user"], at, now)
         if self.exceeds_limits([], [season for season, is_late in seasons.items() if not is_late], now):
             raise RefusedError("limit_reached")
-        return Score(body, granted), seasons
+        score = Score(body, granted)
+        # Where each entry is the latest score anyway, `set` is a score like any other.
+        score.is_level_only = bool(score.car) and body.get("operator") == "set" and any(
+            column["operator"] not in ("latest", "count") for column in self.definition["columns"])
+        return score, seasons
 
     def submit(self, body: Document, now: datetime, *, by_player: bool = False) -> Document:
         score, seasons = self.admit(body, now, by_player=by_player)
@@ -225,6 +251,7 @@ class Board:
         self.last_days[user] = now.date()
         self.cars.update(filter(None, [score.car]))
         self.snapshots.note_score(now)
+        self.seen["set on one of several levels"] += score.is_level_only and bool(self.all_time.levels_of(user).keys() - {score.car})
 
         tables = [self.all_time] + [season.table for season, is_late in seasons.items() if not is_late]
         rankings = [table.entries for table in tables] + [table.runs[score.car] for table in tables if score.car]
@@ -246,7 +273,7 @@ class Board:
             self.set_values(user, score.values, now)
         entry = self.all_time.entries[user]
         self.journal.add("score.changed" if is_accepted else "score.kept", score, user=user, metadata=body["metadata"],
-                         **written(entry.score, self.definition["columns"]))
+                         level_only=score.is_level_only or None, **written(entry.score, self.definition["columns"]))
         score.checked = (rounded(body["scores"][0], column), entry.score[0])
         self.journal.add_levels(answer, body)
         own = len(tables) if score.car else 0
@@ -279,7 +306,7 @@ class Board:
         table.scores.setdefault(user, []).append(score)
         old = table.entries.get(user)
         before = after = row_of(user, self.rows(table, user)) if old else None
-        if new := combine(old, score, columns):
+        if new := table.after(old, table.levels_of(user), score):
             table.entries[user] = new
             after = row_of(user, self.rows(table, user))
         if not old:
@@ -291,7 +318,7 @@ class Board:
 
     def enter_level(self, car: str, score: Score, seasons: dict[Season, bool]) -> Document:
         def enter(table: Table) -> Document:
-            return self.enter(Table(table.order, table.runs[car]), score)
+            return self.enter(Table(table.order, table.runs[car], is_level=True), score)
 
         windows = [season.query | (LATE if is_late else in_season(enter(season.table))) for season, is_late in seasons.items()]
         return {"dimension": "car", "value": car, **enter(self.all_time), "windows": windows}
@@ -318,24 +345,52 @@ class Board:
 
     def remove(self, user: str) -> None:
         self.values.pop(user, None)
+        self.levels.forget(user)
         for score in self.scores:
             score.is_removed |= score.user == user
         for table in self.tables() + [season.table for season in self.snapshots.taken]:
             table.remove(user)
 
     def clear_level(self, car: str, now: datetime) -> None:
-        self.levels.cleared_at[car] = now
+        scores = {table: table.take_out(car, table.scores) for table in self.open_tables()}
+        self.levels.undoable[car], self.levels.cleared_at[car] = Clear(self.levels.cleared_at.get(car), scores), now
         self.snapshots.note_score(now)
-        for table in [self.all_time] + [season.table for season in self.seasons() if not season.is_sealed]:
-            players = set(table.entries)
-            for user, scores in table.scores.items():
-                table.scores[user] = [score for score in scores if score.car != car]
-                table.recompute(user)
-            table.struck_out |= players - table.entries.keys()
+
+    def remove_from_level(self, user: str, car: str, now: datetime) -> None:
+        self.levels.forget(user, car)
+        self.snapshots.note_score(now)
+        for table in self.open_tables():
+            table.take_out(car, [user])
+
+    def undo_level_clear(self, car: str, now: datetime) -> None:
+        if not (clear := self.levels.undoable.get(car)):
+            raise RefusedError("unknown_level")
+        if self.all_time.runs[car]:
+            raise RefusedError("version_conflict")
+        del self.levels.undoable[car], self.levels.cleared_at[car]
+        self.levels.cleared_at |= {car: clear.previous} if clear.previous else {}
+        self.snapshots.note_score(now)
+        for table in set(self.open_tables()) - {season.table for season in self.waiting_seasons(now) if self.has_prizes(season)}:
+            for score in clear.scores.get(table, []):
+                table.scores[score.user] = sorted([*table.scores[score.user], score], key=self.scores.index)
+                table.recompute(score.user)
+        self.bring_back(now)
+
+    def purge_level(self, car: str, now: datetime) -> None:
+        self.before_change(now)
+        self.clear_level(car, now)
+        del self.levels.undoable[car]
+        self.levels.settings.pop(car, None)
+        for season in [season for season in self.seasons() if season.is_sealed] + self.snapshots.taken:
+            self.seen["purge in a closed season"] += bool(season.table.runs[car])
+            season.table.purge(car)
+            season.level_claims.pop(car, None)
 
     def strike(self, score: Score, now: datetime) -> None:
         """Or restores it, if it is struck."""
         score.is_struck = not score.is_struck
+        if (clear := self.levels.undoable.get(score.car or "")) and any(each.user == score.user for each in clear.scores[self.all_time]):
+            clear.is_vague = True
         if score.is_struck:
             remaining = [other for other in self.scores if other.user == score.user and not (other.is_struck or other.is_removed)]
             self.moderation.strike(score, self.reviewed_value(score), [(self.reviewed_value(other), other.car) for other in remaining],
@@ -380,6 +435,9 @@ class Board:
         self.stand_ins.append(stand_in := f"{user}({self.definition['id']}{len(self.stand_ins)})")
         for review in reviews:
             review.user = stand_in
+        for adjustment in self.listed_adjustments(user):
+            adjustment.user = stand_in
+            self.seen["adjustment kept with a place"] += any(user in each.table.entries and adjustment.counts_in(each) for each in sealed)
         if is_banned:
             moderation.by_hand.add(stand_in)
         for season in sealed:
@@ -397,6 +455,7 @@ class Board:
         self.remove(user)
         self.scores = [score for score in self.scores if score.user != user]
         self.moderation.reviews = [review for review in self.moderation.reviews if review.user != user]
+        self.adjustments = [each for each in self.adjustments if each.user != user]
         self.journal.erase(user)
         if self.tournament and not (keeps_seat and self.tournament.seat(user, now)):
             self.tournament.last_seats.pop(user, None)

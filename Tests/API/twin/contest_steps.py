@@ -6,7 +6,7 @@ from datetime import timedelta
 from laureld import Document
 
 from twin.closing import pass_time
-from twin.definitions import VALUES, changeable_rules, some, winner_rules
+from twin.definitions import VALUES, changeable_rules, managing_rules, some, winner_rules
 from twin.entries import RefusedError, text
 from twin.moderation_steps import ModerationSteps
 from twin.rewards import Payout, payouts
@@ -47,6 +47,7 @@ class ContestSteps(ModerationSteps):
     def change_rules(self) -> None:
         patch = changeable_rules(self.chance, self.board.definition, self.features)
         patch |= winner_rules(self.naming, self.board.definition | patch, self.features, is_new=False)
+        patch |= managing_rules(self.managing, patch, self.features)
         if self.name in self.replays and "builds" in self.replays[self.name].body:
             del patch["builds"]
         self.board.before_change(self.now)

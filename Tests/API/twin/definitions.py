@@ -17,6 +17,8 @@ FIRST_LEVEL_SEED, LEVEL_FEATURES = 2000, ["levels", "level-clears"]
 FIRST_RUN_SEED, RUN_FEATURES = 2400, ["runs", "unverified"]
 # These have a generator of their own too.
 WINNER_FEATURES = ["winners", "clan-rewards", "main-rankings"]
+# Likewise, and they need levels.
+MANAGING_FEATURES = ["corrections", "declared-levels", "championships", "adjustments"]
 NOT_WITH_RUNS = {"expiry", "replays", "rollbacks", "limits", "level-clears"}
 NOT_WITH_UNVERIFIED = {"groups", "tournaments", "strikes", "snapshots", "uploads", "friends"}
 # Ten minutes after the hour, some days before Europe's summer time.
@@ -150,6 +152,19 @@ def winner_rules(chance: Random, made: Document, features: set[str], *, is_new: 
         names = [None, None, "scores", *clans, *["standings"] * bool(made.get("standings")), *["car:red"] * has_cars(made)]
         has_cohorts = is_new and "cohort_size" in made.get("tournament", {})
         rules["main_ranking"] = "cohort" if has_cohorts and chance.random() < 0.7 else chance.choice(names)
+    return rules
+
+
+def managing_rules(chance: Random, made: Document, features: set[str]) -> Document:
+    """More of the changeable rules."""
+    rules = Document()
+    if "declared-levels" in features:
+        rules["only_declared_levels"] = chance.random() < 0.4 or None
+    if "championships" in features and (standings := made["standings"]):
+        levels = [{"value": car, "weight": chance.choice([0, 0.5, 1, 2, 2, 0.333]),
+                   **some(chance, 0.4 * bool(standings["points"]), points=chance.choice([[4], [6, 3, 1, 1]]))}
+                  for car in sorted(LEVELS) if chance.random() < 0.4]
+        rules["standings"] = standings | {"best": chance.choice([None, 1, 2, 2]), "levels": levels or None}
     return rules
 
 

@@ -6,10 +6,11 @@ from collections.abc import Callable
 
 from laureld import Document
 
+from twin.adjustment_steps import AdjustmentSteps
 from twin.bulk_steps import BulkSteps
 from twin.concurrent_steps import ConcurrentSteps
+from twin.correction_steps import CorrectionSteps
 from twin.entries import text
-from twin.level_steps import LevelSteps
 from twin.read_steps import ReadSteps
 from twin.replay_steps import ReplaySteps
 from twin.restore_steps import RestoreSteps
@@ -25,13 +26,13 @@ Step = Callable[[], None]
 ERASURES = {"erase", "erase_self", "evade_review", "unlink", "submit_during_erasure", "retry_erasure"}
 BANS = {"hide", "ban", "ban_by_login", "ban_suspect", "ban_winner", "ban_rival", "free_place", "submit_during_ban", "link_during_ban"}
 LISTS = {"submit_atomically", "submit_batch", "upload"}
-REWRITES = {"strike", "strike_suspect", "replay", "retry_exchange", "clear_level"}
+REWRITES = {"strike", "strike_suspect", "replay", "retry_exchange", "clear_level", "remove_from_level", "undo_level_clear", "purge_level"}
 # These tell a player's IDs apart. The others must treat them as one.
 LITERAL = ERASURES | BANS | {"export", "link", "read_as_player"}
 # These change no leaderboard.
 UNRANKED = {"read_ranking", "read_rewards", "read_standing", "read_groups", "read_as_player", "log_in", "renew", "offer_code",
             "redeem_code", "redeem_twice", "issue_code", "sign_out", "change_device_keys", "rename_many", "read_levels", "start_run",
-            "read_runs", "read_winners", "read_by_name"}
+            "read_runs", "read_winners", "read_by_name", "read_adjustments"}
 # These can change both leaderboards.
 PROJECT_WIDE = ERASURES | LISTS | {"wait", "end_season", "ban", "ban_by_login", "ban_suspect", "link", "link_during_ban"}
 # These can change the leader more than once.
@@ -43,7 +44,8 @@ ROUTINE = {"submit", "submit_atomically", "submit_batch", "submit_twice", "claim
 RARELY_POSSIBLE = {"evade_review", "free_place", "ban_winner", "ban_rival", "escalate"}
 
 
-class History(SocialSteps, ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps, LevelSteps, RunSteps, ReadSteps, TrashSteps, WinnerSteps):
+class History(SocialSteps, ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps, CorrectionSteps, AdjustmentSteps, RunSteps, ReadSteps,
+              TrashSteps, WinnerSteps):
     is_thorough = False
     """Checks every ranking and waits for the events after every step."""
 
@@ -77,7 +79,7 @@ class History(SocialSteps, ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps
                      self.change_run_rules: 1.5}, "unverified": {self.ban_rival: 10}}
         for feature in sorted(self.features):
             weights |= optional.get(feature, {})
-        extra, winners = self.extra_weights(), self.winner_weights()
+        extra, winners, managing = self.extra_weights(), self.winner_weights(), self.managing_weights()
         for step in self.chance.choices(list(weights), list(weights.values()), k=count):
             self.choose_subject()
             self.take(step)
@@ -89,6 +91,8 @@ class History(SocialSteps, ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps
                 self.choose_subject()
             if self.naming.random() * 100 < sum(winners.values()):
                 self.take(self.naming.choices(list(winners), list(winners.values()))[0])
+            if self.managing.random() * 100 < sum(managing.values()):
+                self.manage(self.managing.choices(list(managing), list(managing.values()))[0])
             if self.features >= {"guests", "support"} and self.blocking.random() < 0.02:
                 self.block()
 
@@ -104,6 +108,28 @@ class History(SocialSteps, ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps
             "cheaters": {self.evade_review: 2, self.free_place: 4, self.ban_winner: 4},
             "levels": {self.set_level: 3, self.read_levels: 4, self.claim: 4}, "level-clears": {self.clear_level: 2},
             "limits": {self.escalate: 2}, "": {self.fill_to_limit: 3 * self.server.has_small_limits}}
+        return self.possible(optional)
+
+    def managing_weights(self) -> dict[Step, float]:
+        return self.possible({
+            "corrections": {self.set_on_level: 6}, "declared-levels": {self.set_level: 2},
+            "corrections level-clears": {self.remove_from_level: 3, self.undo_level_clear: 3, self.clear_level: 2, self.purge_level: 1,
+                                         self.submit_despite_clear: 3},
+            "adjustments": {self.adjust: 6, self.remove_adjustment: 2, self.read_adjustments: 1}})
+
+    def manage(self, step: Step) -> None:
+        """An undo soon follows a clear, before the level has new scores."""
+        self.user = self.managing.choice(self.users)
+        self.take(step)
+        if step == self.clear_level:
+            between = [self.submit, self.submit_despite_clear, self.wait, *[self.erase] * ("erasures" in self.features)]
+            name = self.name
+            for other in [*self.managing.choices(between, k=self.managing.randrange(3)), self.undo_level_clear]:
+                self.name, self.user = name, self.managing.choice(self.users)
+                self.take(other)
+
+    def possible(self, optional: dict[str, dict[Step, float]]) -> dict[Step, float]:
+        """The keys name the features that the steps need."""
         return {step: weight for names, steps in optional.items() if self.features >= {*names.split()} for step, weight in steps.items()}
 
     def choose_subject(self) -> None:

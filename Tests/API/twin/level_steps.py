@@ -42,7 +42,7 @@ class LevelSteps(ScoreSteps):
     def check_settings(self) -> None:
         super().check_settings()
         if "levels" in self.features:
-            self.check("GET", lambda: {"standings": self.board.definition["standings"]})
+            self.check("GET", lambda: {name: self.board.definition.get(name) for name in ("standings", "only_declared_levels")})
             self.read_levels()
 
     def read_levels(self) -> None:
@@ -50,12 +50,16 @@ class LevelSteps(ScoreSteps):
         board, user = self.board, self.user
         season = self.sampling.choice([None, *board.seasons()[-3:]])
         table, query = (season.table, season.query) if season else (board.all_time, {})
-        found = self.pages("GET /levels", "levels", limit=2, user=user, **query)
-        expected = []
-        for car in sorted({each["value"] for each in found} | board.levels.settings.keys() | set(filter(table.runs.get, table.runs))):
+        rival, declared = self.sampling.choice([None, *(other for other in self.users if other != user)]), board.levels.settings.keys()
+        found = self.pages("GET /levels", "levels", limit=2, user=user, rival=rival, **query)
+        others, expected = ({each["value"] for each in found} | set(filter(table.runs.get, table.runs))) - declared, []
+        for car in sorted(declared) + sorted(others):
             rows = View(board, table, dimension=f"car:{car}").rows(user)
-            expected.append(board.levels.document(car) | {"players": len(rows), "record": next(iter(rows), None), "me": row_of(user, rows)})
-        self.compare(self.target("GET /levels", user=user, **query), {"levels": found}, {"levels": expected})
+            entries = {"record": next(iter(rows), None), "me": row_of(user, rows), "rival": rival and row_of(rival, rows)}
+            expected.append(board.levels.document(car) | {"players": len(rows)} | entries)
+            self.seen["rival on a level"] += bool(entries["rival"])
+        self.seen["declared level listed first"] += bool(declared and others and max(declared) > min(others))
+        self.compare(self.target("GET /levels", user=user, rival=rival, **query), {"levels": found}, {"levels": expected})
         if (standings := Standings(board, season)).rule and not table.has_vague_places:
             self.check(f"GET /rank/{user}", lambda: standings.own_row(user), standings="true", **query)
 
@@ -73,6 +77,9 @@ class LevelSteps(ScoreSteps):
         levels.settings[car] = settings
         self.check(f"PUT /levels/{car}", lambda: levels.document(car), settings)
 
+    def attachments_on(self, car: str) -> dict[str, int | None]:
+        return {row["user"]: row.get("attachment_bytes") for row in self.ask("GET /top", ranking=f"car:{car}")["entries"]}
+
     def clear_level(self) -> None:
         board, car = self.board, self.chance.choice(LEVELS)
         if not board.all_time.runs[car]:
@@ -83,5 +90,6 @@ class LevelSteps(ScoreSteps):
         self.pause()
         self.replays.pop(self.name, None)
         board.clear_level(car, self.now)
+        board.levels.undoable[car].attachments = self.attachments_on(car)
         self.check(f"POST /levels/{car}/clear", lambda: board.levels.document(car), once=f"clear-{len(self.log)}")
         self.audited["level.clear"] += 1

@@ -1,28 +1,50 @@
 """The settings and clears of levels. The model's run dimension is `car`, so each car is a level."""
 
+from dataclasses import dataclass, field
 from datetime import datetime
 
 from laureld import Document
 
-from twin.entries import RefusedError, text
+from twin.entries import RefusedError, Score, text
+from twin.tables import Table
+
+
+@dataclass
+class Clear:
+    """What an undo brings back."""
+
+    previous: datetime | None
+    """The time of the clear before."""
+    scores: dict[Table, list[Score]]
+    attachments: dict[str, int | None] = field(default_factory=dict)
+    """Their sizes on the level, by player."""
+    is_vague: bool = False
+    """The model can't predict an undo."""
 
 
 class Levels:
     def __init__(self) -> None:
         self.settings: dict[str, Document] = {}
         self.cleared_at: dict[str, datetime] = {}
+        self.undoable: dict[str, Clear] = {}
 
     def retired(self) -> set[str]:
         return {car for car, settings in self.settings.items() if settings.get("retired")}
 
-    def admit(self, car: str, value: float, at: datetime) -> None:
+    def admit(self, car: str, value: float, at: datetime | None) -> None:
+        """`at` is None for a score that counts despite a clear."""
         settings = self.settings.get(car, {})
         if settings.get("retired"):
             raise RefusedError("level_retired")
         if not settings.get("min", value) <= value <= settings.get("max", value):
             raise RefusedError("score_out_of_bounds")
-        if at < self.cleared_at.get(car, at):
+        if at and at < self.cleared_at.get(car, at):
             raise RefusedError("level_cleared")
+
+    def forget(self, user: str, car: str | None = None) -> None:
+        """No undo brings the player back."""
+        for clear in [clear for level, clear in self.undoable.items() if car in (None, level)]:
+            clear.scores = {table: [score for score in scores if score.user != user] for table, scores in clear.scores.items()}
 
     def document(self, car: str) -> Document:
         return {"value": car, "declared": car in self.settings, "title": None, "min": None, "max": None, "retired": False,

@@ -140,6 +140,7 @@ class ModerationSteps(ScoreSteps):
         found = self.compare_export(request, export, user)
         struck = [{"metadata": score.body["metadata"]} for score in board.scores if score.is_struck and score.user == user]
         self.compare_sets(request, found["strikes"], struck, "metadata")
+        self.compare_sets(request, found.get("adjustments", []), [each.document() for each in board.listed_adjustments(user)], "id")
         reviews = [review.document() for review in board.moderation.reviews if review.user == user]
         self.compare_sets(request, self.in_opening_order(export["reviews"]), reviews, "rule")
         self.audited["player.export"] += 1

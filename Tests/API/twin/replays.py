@@ -78,6 +78,10 @@ class Replay:
             board.definition[name], self.other[name] = value, board.definition[name]
         order = {name: board.definition[name] for name in ("columns", "tie")}
         self.is_adopted = not self.is_adopted
+        if "columns" in self.body:
+            board.levels.undoable.clear()
+        for clear in board.levels.undoable.values():
+            clear.is_vague |= bool(self.body.keys() - {"tie"})
         if self.is_adopted:
             self.former, self.results = {table: (table.order, table.excluded) for table in board.tables()}, protected
             without = {score for score in board.scores if score.user in self.body.get("without_users", [])}

@@ -96,12 +96,13 @@ class RunBoard(Board):
         return table.runs[car] if car else table.entries
 
     def copy(self, season: Season | None, car: str | None) -> Table:
-        return Table(self.all_time.order, dict(self.entries(season, car)))
+        runs = (season.table if season else self.all_time).runs
+        return Table(self.all_time.order, dict(self.entries(season, car)), runs, is_level=bool(car))
 
     # Arrival
 
     def submit(self, body: Document, now: datetime, *, by_player: bool = False) -> Document:
-        self.check_bounds(body, now)
+        self.check_bounds(body, now, by_player=by_player)
         if ticket := self.tickets.get(body.get("run", "")):
             body = body | {"at": ticket.date(body, self.windows["day"], now).isoformat()}
         elif "run" in body or (by_player and self.definition["runs"]["required"]):

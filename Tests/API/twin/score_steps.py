@@ -104,7 +104,7 @@ class ScoreSteps(Checks):
         self.check(f"GET /receipts/{key}" + (f"%2F{len(results) - 1}" if "results" in first else ""), lambda: receipt, key=player)
         if "user" in body:
             # Unlike a retry, another submission is checked against the present bounds first.
-            code = outcome(lambda: self.board.check_bounds(body, self.now)).get("code", "idempotency_key_reused")
+            code = outcome(lambda: self.board.check_bounds(body, self.now, by_player=bool(player))).get("code", "idempotency_key_reused")
             other = {"metadata": {"run": "other"}} if player else {"user": "other"}
             self.check(request, lambda: {"code": code}, body | other, once=key, key=player)
 

@@ -26,11 +26,13 @@ from twin.definitions import (
     FIRST_LEVEL_SEED,
     FIRST_RUN_SEED,
     LEVEL_FEATURES,
+    MANAGING_FEATURES,
     START,
     TIES,
     WINNER_FEATURES,
     definition,
     has_cars,
+    managing_rules,
     winner_rules,
     with_runs,
 )
@@ -86,6 +88,9 @@ class Session:
         self.naming = Random(f"winners {seed}")
         """Chooses what concerns the names of rankings and the list of winners."""
         self.features |= {name for name in WINNER_FEATURES if self.naming.random() < 0.7} - without
+        self.managing = Random(f"managing {seed}")
+        """Chooses what concerns corrections, declared levels, championship rules and adjustments."""
+        self.features |= {name for name in MANAGING_FEATURES if self.managing.random() < 0.8 and "levels" in self.features} - without
         self.blocking = Random(f"blocks {seed}")
         """Chooses blocks, so that they don't affect the other steps."""
         self.history = self.chance.choice(["all", "all", "all", "changes", "changes", "none"])
@@ -124,6 +129,7 @@ class Session:
         ties = [tie for tie in TIES if tie != "shared_dense" or "unverified" not in self.features]
         made = definition(self.chance, name, self.chance.choice(ties), self.features)
         made |= winner_rules(self.naming, made, self.features, is_new=True)
+        made |= managing_rules(self.managing, made, self.features)
         # A leaderboard with snapshots can't be replayed.
         has_snapshots = "snapshots" in self.features and not self.may_replay(made)
         model = RunBoard if "runs" in made else Board

@@ -1,14 +1,17 @@
 """Overall standings, counted anew from the levels' rankings on every read."""
 
-from collections import defaultdict
+from collections import Counter, defaultdict
+from fractions import Fraction
 
 from laureld import Document
 
 from twin.board import Board
-from twin.entries import badness
 from twin.seasons import Season
 
-Totals = dict[str, tuple[list[float], list[float]]]
+PLACES_MAX = 4
+"""Of the model's lists of points."""
+
+Totals = dict[str, tuple[list[Fraction | int], list[float]]]
 """Each player's sort key and `scores`."""
 
 
@@ -26,26 +29,44 @@ class Standings:
         elif season and season.definition and season.definition.get("standings"):
             self.rule, self.retired = season.definition["standings"], season.retired
         self.placed = set(board.places(season)) if season else self.table.entries.keys() - board.moderation.hidden()
+        self.adjustments: dict[str, Fraction] = defaultdict(Fraction)
+        for adjustment in board.adjustments:
+            if adjustment.counts_in(season):
+                self.adjustments[adjustment.user] += adjustment.points
+
+    def total(self, user: str, amounts: list[Fraction], places: Counter[int]) -> tuple[list[Fraction | int], list[float]]:
+        assert self.rule
+        sign = 1 if self.rule["by"] == "sum" and self.table.order["columns"][0]["order"] == "asc" else -1
+        counted = sorted(amounts, key=lambda amount: sign * amount)[:self.rule.get("best")]
+        total = sum(counted, self.adjustments.get(user, Fraction()))
+        self.board.seen.update({"worst level dropped": len(counted) < len(amounts), "total adjusted": user in self.adjustments})
+        if self.rule["by"] == "sum":
+            return [-len(counted), sign * total], [float(total), len(counted)]
+        return [-total, *(-places[rank] for rank in range(1, PLACES_MAX + 1))], [float(total), len(amounts)]
 
     def totals(self, users: set[str]) -> Totals:
         """If these players take places."""
         assert self.rule
-        points, shares = self.rule.get("points"), defaultdict(list)
+        scorings = {level["value"]: level for level in self.rule.get("levels") or []}
+        amounts: dict[str, list[Fraction]] = defaultdict(list)
+        places: dict[str, Counter[int]] = defaultdict(Counter)
         for car in self.table.runs.keys() - self.retired:
-            for row in self.table.level_rows(car, users):
+            scoring = scorings.get(car, {})
+            weight, points = Fraction(str(scoring.get("weight", 1))), scoring.get("points") or self.rule.get("points")
+            for row in self.table.level_rows(car, users) if weight else []:
+                user = row["user"]
                 if not points:
-                    shares[row["user"]].append(row["score"] if "score" in row else row["scores"][0])
+                    amounts[user].append(weight * Fraction(str(row["score"] if "score" in row else row["scores"][0])))
                 elif row["rank"] <= len(points):
-                    shares[row["user"]].append(row["rank"] - 1)
-        totals = {}
-        for user, own in shares.items():
-            if points:
-                total = sum(points[place] for place in own)
-                key = [-total, *(-own.count(place) for place in range(len(points)))]
-            else:
-                total = round(sum(own), 9)
-                key = [-len(own), *badness([total], self.table.order["columns"])]
-            totals[user] = key, [total, len(own)]
+                    amounts[user].append(weight * points[row["rank"] - 1])
+                    places[user][row["rank"]] += 1
+                elif user in self.adjustments:
+                    amounts.setdefault(user, [])
+                    self.board.seen["listed for an adjustment"] += 1
+            if self.table.runs[car]:
+                self.board.seen.update({"level weighted": weight not in (0, 1), "level left out": not weight,
+                                        "level with its own points": "points" in scoring})
+        totals = {user: self.total(user, own, places[user]) for user, own in amounts.items()}
         self.board.seen[f"standings by {self.rule['by']}"] += len(totals) > 1
         return totals
 

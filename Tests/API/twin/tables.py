@@ -7,6 +7,7 @@ from dataclasses import dataclass, field, replace
 from laureld import Document
 
 from twin.entries import Entries, Entry, Score, combine, ranked
+from twin.mix import corrected
 
 
 @dataclass(eq=False)
@@ -18,11 +19,15 @@ class Table:
     entries: Entries = field(default_factory=dict)
     runs: dict[str, Entries] = field(default_factory=lambda: defaultdict(dict))
     """For each car, the dimension of the run."""
+    is_level: bool = False
+    """Its `entries` are one of another table's `runs`."""
     scores: dict[str, list[Score]] = field(default_factory=dict)
     values: dict[str, dict[str, str]] = field(default_factory=dict)
     """The player dimensions of each entry. They outlive it while its scores are struck or excluded."""
     excluded: set[Score] = field(default_factory=set)
     """By adopted replays."""
+    purged: set[Score] = field(default_factory=set)
+    """In a closed season, these still count in the mix, though their level is gone."""
     former_values: dict[str, dict[str, str]] = field(default_factory=dict)
     """Of the entries that the last adoption left out. An undo returns them, even if the player has a new entry."""
     struck_out: set[str] = field(default_factory=set)
@@ -51,15 +56,43 @@ class Table:
         return [score for score in self.scores.get(user, []) if not score.is_struck and score not in self.excluded]
 
     def fold(self, scores: Iterable[Score]) -> Entry | None:
-        entry = None
+        entry, levels = None, dict[str, Entry]()
         for score in scores:
-            entry = combine(entry, score, self.order["columns"]) or entry
+            entry = self.after(entry, levels, score) or entry
+            if score.car and (run := combine(levels.get(score.car), score, self.order["columns"])):
+                levels[score.car] = run
         return entry
+
+    def after(self, entry: Entry | None, levels: dict[str, Entry], score: Score) -> Entry | None:
+        """None if the score isn't accepted. `levels` are the player's entries on them."""
+        if entry and score.is_level_only and not self.is_level:
+            return corrected(entry, levels, score, self.order["columns"])
+        return combine(entry, score, self.order["columns"])
+
+    def levels_of(self, user: str) -> dict[str, Entry]:
+        return {car: entries[user] for car, entries in self.runs.items() if user in entries}
+
+    def on_level(self, car: str, scores: list[Score]) -> list[Score]:
+        return [score for score in scores if score.car == car and score not in self.purged]
+
+    def take_out(self, car: str, users: Iterable[str]) -> list[Score]:
+        """Returns the scores that these players had on the level."""
+        players, taken = set(self.entries), []
+        for user in self.scores.keys() & users:
+            taken += self.on_level(car, self.scores[user])
+            self.scores[user] = [score for score in self.scores[user] if score.car != car]
+            self.recompute(user)
+        self.struck_out |= players - self.entries.keys()
+        return taken
+
+    def purge(self, car: str) -> None:
+        self.purged.update(score for scores in self.scores.values() for score in scores if score.car == car)
+        self.runs[car], self.erased_runs[car] = {}, {}
 
     def recompute(self, user: str) -> None:
         for car, entries in [(None, self.entries), *self.runs.items()]:
             entries.pop(user, None)
-            if entry := self.fold(score for score in self.counted(user) if car in (None, score.car)):
+            if entry := self.fold(self.on_level(car, self.counted(user)) if car else self.counted(user)):
                 entries[user] = entry
 
     def pass_erased(self, user: str, car: str | None = None) -> None:
@@ -82,5 +115,5 @@ class Table:
         """`runs` are the scores that keep places on their levels."""
         self.erased[stand_in], self.values[stand_in] = entry, values
         for car in self.runs:
-            if run := self.fold(score for score in runs if score.car == car):
+            if run := self.fold(self.on_level(car, runs)):
                 self.erased_runs[car][stand_in] = run

@@ -277,6 +277,8 @@ class History(SocialSteps, ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps
         self.check_all(self.check_events)
         self.seen.update(self.audited)
         self.seen.update(event.type for board in self.boards.values() for event in board.journal.events)
+        if "corrections" in self.features:
+            self.send_queue_after_clear()
         self.step = "recreate"
         self.create_board("race")
         self.check("POST /clock", dict, to=text(self.now))

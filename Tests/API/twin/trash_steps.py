@@ -2,9 +2,12 @@
 
 import contextlib
 from collections.abc import Iterator
+from datetime import UTC, datetime, timedelta
 from functools import cached_property
 from random import Random
 
+from twin.entries import text
+from twin.score_steps import UPDATE
 from twin.session import Session
 
 
@@ -42,6 +45,20 @@ class TrashSteps(Session):
                 self.check(f"POST /v1/leaderboards/{name}/undelete", lambda: {"id": name})
                 self.audited["leaderboard.undelete"] += 1
             self.deleted = None
+
+    def send_queue_after_clear(self) -> None:
+        """On a leaderboard of its own, because a clear's time is real, and the others have test clocks."""
+        if not (player := self.credential("ivy")):
+            return
+        queued = {"leaderboard": "launch", "user": "ivy", "score": 1, "at": text(datetime.now(UTC) - timedelta(minutes=5))}
+        self.check("POST /v1/leaderboards", dict, {"id": "launch"})
+        self.check(UPDATE, lambda: {"accepted": True}, queued, key=player)
+        self.check("POST /v1/leaderboards/launch/clear", dict)
+        self.check(UPDATE, lambda: {"code": "level_cleared"}, queued, key=player)
+        self.check(UPDATE, lambda: {"accepted": True}, queued)
+        self.check("POST /v1/leaderboards/launch/undo-clear", dict, force="true")
+        self.check(UPDATE, lambda: {"accepted": True}, queued | {"score": 2}, key=player)
+        self.seen["queue older than a clear"] += 1
 
     def may_replace(self, name: str, probability: float) -> bool:
         return self.accidents.random() < probability and name not in (self.deleted, *self.replays) and "undeletions" not in self.without

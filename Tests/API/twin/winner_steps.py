@@ -28,7 +28,7 @@ class WinnerSteps(Checks):
             return
         off: Document = {"rankings_off": ["all-time"]}
         if board.snapshots.rules:
-            self.check("PATCH", lambda: {"code": "invalid_value"}, off)
+            self.check("PATCH", lambda: {"code": "invalid_definition"}, off)
             return
         verify = made.get("runs", {}).get("verify")
         board.before_change(self.now)

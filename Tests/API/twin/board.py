@@ -184,7 +184,7 @@ class Board:
         return len((self.used_cars() | {body.get("dimensions", {}).get("car") for body in bodies}) - {None}) > SMALL_RUN_VALUES
 
     def check_declared(self, car: str | None) -> None:
-        """For a player."""
+        """For a player's score, and for anybody's ticket."""
         if car and self.definition.get("only_declared_levels"):
             self.seen["declared level played" if car in self.levels.settings else "undeclared level refused"] += 1
             if car not in self.levels.settings:
@@ -389,7 +389,7 @@ class Board:
     def strike(self, score: Score, now: datetime) -> None:
         """Or restores it, if it is struck."""
         score.is_struck = not score.is_struck
-        if (clear := self.levels.undoable.get(score.car or "")) and any(each.user == score.user for each in clear.scores[self.all_time]):
+        if (clear := self.levels.undoable.get(score.car or "")) and score in clear.scores[self.all_time]:
             clear.is_vague = True
         if score.is_struck:
             remaining = [other for other in self.scores if other.user == score.user and not (other.is_struck or other.is_removed)]

@@ -64,14 +64,13 @@ class RunSteps(GuestSteps):
         rule, window = board.definition["runs"], board.windows["day"]
         season, end = window.at(self.now) if rule["seed"] == "season" else None, self.now + timedelta(seconds=rule["ticket_seconds"])
         end = min(end, window.closing(season)) if season else end
-        player = self.chance.choice([None, self.credential(self.user)])
 
         def start() -> Document:
-            if player:
-                board.check_declared(car)
+            board.check_declared(car)
             return {"code": "level_retired"} if car in board.levels.retired() else {"expires_at": text(end)}
 
-        found = self.check("POST /runs", start, {"user": self.user, **({"dimensions": {"car": car}} if car else {})}, key=player)
+        found = self.check("POST /runs", start, {"user": self.user, **({"dimensions": {"car": car}} if car else {})},
+                           key=self.chance.choice([None, self.credential(self.user)]))
         if "code" in found:
             return None
         for other in board.tickets.values():

@@ -31,7 +31,7 @@ class Standings:
         self.placed = set(board.places(season)) if season else self.table.entries.keys() - board.moderation.hidden()
         self.adjustments: dict[str, Fraction] = defaultdict(Fraction)
         for adjustment in board.adjustments:
-            if adjustment.counts_in(season):
+            if adjustment.counts_in(season) or (season and season.window == board.snapshots.rule["name"] and adjustment.at < season.end):
                 self.adjustments[adjustment.user] += adjustment.points
 
     def total(self, user: str, amounts: list[Fraction], places: Counter[int]) -> tuple[list[Fraction | int], list[float]]:

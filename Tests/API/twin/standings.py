@@ -72,7 +72,7 @@ class Standings:
 
     def rows(self) -> list[Document]:
         """With the invisible players who keep their places."""
-        return in_order(self.totals(self.placed))
+        return in_order(self.totals(self.placed)) if self.rule else []
 
     def seen_by(self, viewer: str | None) -> list[Document]:
         """A hidden viewer is ranked by the total that their places would earn, among the others' real ones."""

@@ -53,7 +53,8 @@ class RunSteps(GuestSteps):
         return None if self.step == "burst" and "runs" in self.features else super().credential(user)
 
     def change_run_rules(self) -> None:
-        rule = self.board.definition["runs"]
+        self.board.before_change(self.now)
+        rule = self.board.definition["runs"] = dict(self.board.definition["runs"])
         rule |= {name: value for name, value in changeable_run_rules(self.chance).items() if name in rule}
         self.check("PATCH", lambda: {"runs": rule}, {"runs": dict(rule)})
 

@@ -84,7 +84,8 @@ class RunBoard(Board):
 
     def depth(self, season: Season | None, car: str | None) -> float:
         """The last rank that needs a verdict."""
-        made, top = self.rules(season) if season and not season.is_sealed else self.definition, self.verification["top"]
+        made = self.rules(season) if season and not season.is_sealed else self.definition
+        top = made["runs"]["verify"]["top"]
         if (top == "all" or not self.keeps_best() or made["groups"] or made.get("standings") or self.tournament
                 or any(reward.keys() & {"percent", "min_score"} for reward in made["rewards"])):
             return math.inf
@@ -257,7 +258,7 @@ class RunBoard(Board):
         if season.is_backfill or not any(run.counts_in(season) for run in self.listed(*WAITING)):
             return False
         self.seen["season waited for a run"] += not season.overtime
-        season.overtime = season.overtime or now + timedelta(seconds=self.verification["wait_seconds"])
+        season.overtime = season.overtime or now + timedelta(seconds=self.rules(season)["runs"]["verify"]["wait_seconds"])
         return now < season.overtime
 
     def lacks_verdict(self, entry: Entry) -> bool:

@@ -384,7 +384,6 @@ class Board:
         for season in [season for season in self.seasons() if season.is_sealed] + self.snapshots.taken:
             self.seen["purge in a closed season"] += bool(season.table.runs[car])
             season.table.purge(car)
-            season.level_claims.pop(car, None)
 
     def strike(self, score: Score, now: datetime) -> None:
         """Or restores it, if it is struck."""

@@ -384,6 +384,7 @@ class Board:
         for season in [season for season in self.seasons() if season.is_sealed] + self.snapshots.taken:
             self.seen["purge in a closed season"] += bool(season.table.runs[car])
             season.table.purge(car)
+            season.purged.add(car)
 
     def strike(self, score: Score, now: datetime) -> None:
         """Or restores it, if it is struck."""

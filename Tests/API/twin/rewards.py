@@ -349,7 +349,8 @@ def payouts(board: Board, season: Season, now: datetime) -> list[Payout]:
 def listed_payouts(board: Board, season: Season, now: datetime) -> list[Payout]:
     """In the order of the list of winners, with the levels by name."""
     order = ["standings", "clans.country", "clans", "scores", *(f"car:{car}" for car in sorted(LEVELS))]
-    return sorted(payouts(board, season, now), key=lambda payout: order.index(payout.name))
+    listed = [payout for payout in payouts(board, season, now) if payout.name.removeprefix("car:") not in season.purged]
+    return sorted(listed, key=lambda payout: order.index(payout.name))
 
 
 def conclude(board: Board, season: Season, now: datetime) -> None:

@@ -36,6 +36,8 @@ class Season:
     """The leaderboard's, when the season was sealed."""
     retired: set[str] = field(default_factory=set)
     """The levels that were retired at its end. Set when it is sealed."""
+    purged: set[str] = field(default_factory=set)
+    """The levels that were purged after it closed. Their claims stay, but lists omit them."""
     hold: str | None = None
     settled_by: str | None = None
     settled_at: datetime | None = None

@@ -437,7 +437,7 @@ class Board:
             review.user = stand_in
         for adjustment in self.listed_adjustments(user):
             adjustment.user = stand_in
-            self.seen["adjustment kept with a place"] += any(user in each.table.entries and adjustment.counts_in(each) for each in sealed)
+            self.seen["adjustment kept with a place"] += sum(user in each.table.entries and adjustment.counts_in(each) for each in sealed)
         if is_banned:
             moderation.by_hand.add(stand_in)
         for season in sealed:

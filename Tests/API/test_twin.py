@@ -56,7 +56,7 @@ OUTCOMES = [
     "set on one of several levels", "removed from a level", "level.undo-clear", "version_conflict", "unknown_level", "level.purge",
     "purge in a closed season", "score despite a clear", "undeclared level refused", "declared level played", "declared level listed first",
     "rival on a level", "worst level dropped", "level weighted", "level left out", "level with its own points",
-    "total adjusted", "listed for an adjustment", "adjustment forced", "adjustment kept with a place", "standings.remove-adjustment",
+    "total adjusted", "listed for an adjustment", "adjustment forced", "standings.remove-adjustment",
     "queue older than a clear"]
 
 LEVEL_SEEDS = range(FIRST_LEVEL_SEED, FIRST_LEVEL_SEED + 6)

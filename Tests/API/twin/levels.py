@@ -31,10 +31,10 @@ class Levels:
     def retired(self) -> set[str]:
         return {car for car, settings in self.settings.items() if settings.get("retired")}
 
-    def admit(self, car: str, value: float, at: datetime | None) -> None:
-        """`at` is None for a score that counts despite a clear."""
+    def admit(self, car: str, value: float, at: datetime | None, *, still_counts: bool) -> None:
+        """`at` is None for a score that counts despite a clear. A level still counts in a season that ended before it was retired."""
         settings = self.settings.get(car, {})
-        if settings.get("retired"):
+        if settings.get("retired") and not still_counts:
             raise RefusedError("level_retired")
         if not settings.get("min", value) <= value <= settings.get("max", value):
             raise RefusedError("score_out_of_bounds")

@@ -46,7 +46,7 @@ package struct Levels {
         for id in ids {
             guard let level = whole.storedLevel(id) else { continue }
             if let settings = level.settings {
-                if settings.isRetired { throw .objection(.levelRetired) }
+                if settings.isRetired, !whole.stillCounts(id, at: operation.at) { throw .objection(.levelRetired) }
                 guard settings.allows(operation.score[0], in: whole.form.definition.columns[0]) else {
                     throw .score(.bounds(column: 0))
                 }
@@ -170,4 +170,14 @@ extension Levels: ShardComponent {
 
 extension Shard {
     package var levels: Levels { Levels(shard: self) }
+}
+
+extension Leaderboard {
+    /// Whether a time is in a season that had ended, but hasn't closed, when a level was retired.
+    fileprivate func stillCounts(_ level: LevelID, at instant: Timestamp) -> Bool {
+        slots(at: instant).contains { slot in
+            !slot.isClosed && !slot.isDraft
+                && formerTerms(of: slot.season, window: slot.window)?.isRetired(level, in: self) == false
+        }
+    }
 }

@@ -6,7 +6,7 @@ struct SeasonTerms: FieldCoded {
     /// By the leaderboard's clock.
     let replacedAt: Timestamp
     let contest: Contest
-    /// The values of the levels that didn't count in the standings, in order.
+    /// The levels that were retired, as `Contest.hash` gives them.
     let retired: [IDHash]
 
     static let layout = Layout(
@@ -16,6 +16,8 @@ struct SeasonTerms: FieldCoded {
     var key: [UInt8] { Note.formerTerms + withUnsafeBytes(of: replacedAt.milliseconds.bigEndian) { Array($0) } }
 
     func apply(to season: Season, of window: String) -> Bool { contest.end(of: season, window: window) <= replacedAt }
+
+    func isRetired(_ level: LevelID, in whole: Leaderboard) -> Bool { retired.contains(contest.hash(level, in: whole)) }
 }
 
 extension Note {
@@ -53,6 +55,11 @@ extension Leaderboard {
 }
 
 extension Contest {
+    /// Of the bare value in the dimension of the standings, which look their levels up by it.
+    func hash(_ level: LevelID, in whole: Leaderboard) -> IDHash {
+        IDHash(of: whole.form.definition.dimensions[level.dimension] == standings?.dimension ? level.value : level.note)
+    }
+
     fileprivate func end(of season: Season, window: String) -> Timestamp {
         min(season.end ?? .never, earlyClosing(of: season, window: window) ?? .never)
     }

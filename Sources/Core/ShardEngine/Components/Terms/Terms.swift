@@ -17,7 +17,7 @@ struct Terms {
         let now = whole.time(at: record.time)
         guard !whole.kind.isLevel, whole.lacksTerms(at: now) else { return }
         let terms = SeasonTerms(
-            replacedAt: now, contest: whole.form.definition.contest, retired: whole.retiredFromStandings)
+            replacedAt: now, contest: whole.form.definition.contest, retired: whole.retiredHashes)
         if whole.members.notes[terms.key] != nil { return }
         let bytes = terms.encoded
         try record.reserve(record.reservedByteCount + byteCount + bytes.count + record.room.scoreByteCountMax)
@@ -63,10 +63,12 @@ extension Leaderboard {
         return season(of: window, at: Timestamp(milliseconds: latest.start.milliseconds - 1))
     }
 
-    fileprivate var retiredFromStandings: [IDHash] {
-        guard let rule = form.definition.contest.standings, let dimension = form.dimension(named: rule.dimension.utf8)
-        else { return [] }
-        return retiredLevels(dimension: dimension).map { IDHash(of: $0) }
+    fileprivate var retiredHashes: [IDHash] {
+        form.definition.dimensions.indices.flatMap { dimension in
+            retiredLevels(dimension: dimension).map {
+                form.definition.contest.hash(LevelID(dimension: dimension, value: $0), in: self)
+            }
+        }
     }
 }
 
@@ -79,8 +81,7 @@ extension Terms: ShardComponent {
         case .redefinition(let whole, let new), .reranking(let whole, let new):
             if new.contest == whole.form.definition.contest { return }
             try keep(of: whole, beforeLogging: new.encoded.count, into: &record)
-        case .retirement(let whole):
-            if whole.form.definition.contest.standings != nil { try keep(of: whole, beforeLogging: 0, into: &record) }
+        case .retirement(let whole): try keep(of: whole, beforeLogging: 0, into: &record)
         case .closing(let whole, _, _): removeUnused(of: whole, &record)
         case .creation, .deletion, .undeletion, .partialRestore, .erasure, .selfErasure, .projectErasure, .purge,
             .rewrite, .levelClear:

@@ -199,7 +199,9 @@ class Board:
             if by_player:
                 self.check_declared(car)
             at = datetime.fromisoformat(body["at"]) if "at" in body else now
-            self.levels.admit(car, value, None if body.get("despite_clear") else at)
+            ended = [season for season in self.waiting_seasons(now) if season.start <= at < season.end]
+            still_counts = any(car not in self.terms(season)[1] for season in ended)
+            self.levels.admit(car, value, None if body.get("despite_clear") else at, still_counts=still_counts)
             self.seen["score despite a clear"] += at < self.levels.cleared_at.get(car, at)
 
     def check_terms(self, body: Document, seasons: dict[Season, bool], now: datetime, *, by_player: bool = False) -> None:
@@ -226,9 +228,7 @@ class Board:
         if self.exceeds_limits([], [season for season, is_late in seasons.items() if not is_late], now):
             raise RefusedError("limit_reached")
         score = Score(body, granted)
-        # Where each entry is the latest score anyway, `set` is a score like any other.
-        score.is_level_only = bool(score.car) and body.get("operator") == "set" and any(
-            column["operator"] not in ("latest", "count") for column in self.definition["columns"])
+        score.is_level_only = bool(score.car) and body.get("operator") == "set"
         return score, seasons
 
     def submit(self, body: Document, now: datetime, *, by_player: bool = False) -> Document:

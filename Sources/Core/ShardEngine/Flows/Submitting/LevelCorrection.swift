@@ -14,7 +14,8 @@ struct LevelCorrection {
     init?(_ operation: SubmissionOperation, to whole: Leaderboard, in shard: Shard) throws(Refusal) {
         var terms = SubmissionTerms(checked: operation.terms)
         let (rules, user) = (whole.form.definition, Array(operation.user))
-        guard terms.override == .set || terms.override == .setOnLevel, rules.derivesOnSet,
+        guard terms.override == .set || terms.override == .setOnLevel,
+            rules.derivesOnSet || shard.mayWrite(revision: 4),
             let first = whole.inOrder(operation.runDimensions(of: rules) ?? []).first
         else { return nil }
         guard shard.mayWrite(revision: 4) else { throw .objection(.olderNodes) }
@@ -58,6 +59,6 @@ struct LevelCorrection {
 }
 
 extension LeaderboardDefinition {
-    /// If each entry is the latest score anyway, `set` is a score like any other.
+    /// If each entry is the latest score anyway, the `set` of 0.3.0 will do while its nodes are running.
     var derivesOnSet: Bool { columns.contains { $0.operator != .latest && $0.operator != .count } }
 }

@@ -64,6 +64,17 @@ class Chat(DisplayTest):
         self.assertIn("Anonymous", texts[0])
         self.assertNotRegex("".join(texts), f"Mona|{MONA[:8]}")
 
+    def test_a_podium_has_the_unit_of_its_own_season(self) -> None:
+        self.do("POST", "/v1/leaderboards", {
+            "id": "cup", "windows": HARBOUR["windows"], "dimensions": [{"name": "track", "of": "run"}], "standings": {"points": [9]},
+            "rewards": [{"name": "cup", "rank": 1, "ranking": "standings"}], "hold_claims": "confirmation"})
+        self.submit("ann", 5, "cup", dimensions={"track": "alps"})
+        season = self.end_season("cup")
+        self.deliver()
+        self.do("PATCH", "/v1/leaderboards/cup", {"standings": {"by": "sum", "points": None}})
+        self.do("POST", f"/v1/leaderboards/cup/result/confirm?window=weekly&season={season}")
+        self.assertIn("1st: ann, 9 points", "".join(self.messages(1)))
+
     def test_a_backlog_names_no_cleared_score_or_banned_winner(self) -> None:
         def skipped(reason: str) -> int:
             return sum(reason in str(each) for each in self.do("GET", f"{discord}/deliveries")["items"])

@@ -214,7 +214,13 @@ struct ChatReporter {
         let places = hasCohorts ? result.places.filter { $0.rank == 1 } : result.places
         let found = try await names.publicNames(of: places.map(\.user), in: key.project)
         let isComplete = result.next == nil
-        if ranking.isStandings { return .totals(places, names: found, isComplete: isComplete) }
+        if ranking.isStandings {
+            // The season may have ended under another rule than the present one.
+            let page = try await unlessRefused {
+                try await leaderboards.page(key, ranking, .from(offset: 0, limit: 1), ReadOptions())
+            }
+            return .totals(places, names: found, isComplete: isComplete, arePoints: page?.columns.first == "points")
+        }
         return hasCohorts
             ? .cohorts(winners: places, names: found, isComplete: isComplete)
             : .places(places, names: found, isComplete: isComplete)

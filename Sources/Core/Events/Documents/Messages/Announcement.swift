@@ -19,7 +19,7 @@ package struct Announcement {
         /// The result's first places, as they are now.
         case places([SeasonResult.Place], names: [[UInt8]: String], isComplete: Bool)
         /// The same for the standings, whose scores are totals.
-        case totals([SeasonResult.Place], names: [[UInt8]: String], isComplete: Bool)
+        case totals([SeasonResult.Place], names: [[UInt8]: String], isComplete: Bool, arePoints: Bool)
         /// The leaders of the first levels, where nothing joins them.
         case levels([(title: String, leader: Entry)], names: [[UInt8]: String], isComplete: Bool)
         case groups(GroupPage)
@@ -99,7 +99,8 @@ package struct Announcement {
     private func lead(of leader: Entry) -> String {
         let id = EventDocument.text(of: leader.user)
         if leader.isClan { return " Of the clans, \(Self.inert(id)) is first with \(score(leader.score))." }
-        return " Overall, \(Self.inert(leader.name ?? GuestLabel.text(for: id))) is first with \(total(leader.score))."
+        let points = total(leader.score, isPoints: definition.contest.standings?.points != nil)
+        return " Overall, \(Self.inert(leader.name ?? GuestLabel.text(for: id))) is first with \(points)."
     }
 
     private var window: String? { data.string(at: "window") }
@@ -125,9 +126,9 @@ package struct Announcement {
                 (place.rank, Self.name(of: place.user, in: names), score(place.score))
             }
             return Self.lines(of: rows, isComplete: isComplete)
-        case .totals(let places, let names, let isComplete):
+        case .totals(let places, let names, let isComplete, let arePoints):
             let rows = places.map { place -> Row in
-                (place.rank, Self.name(of: place.user, in: names), total(place.score))
+                (place.rank, Self.name(of: place.user, in: names), total(place.score, isPoints: arePoints))
             }
             return Self.lines(of: rows, isComplete: isComplete)
         case .levels(let levels, let names, let isComplete):
@@ -179,9 +180,9 @@ package struct Announcement {
         (0..<score.count).map { definition.formatter(column: $0).text(score.value($0)) }.joined(separator: " · ")
     }
 
-    private func total(_ score: Score) -> String {
+    private func total(_ score: Score, isPoints: Bool) -> String {
         let total = score.value(0)
-        if definition.contest.standings?.points == nil { return definition.formatter().text(total) }
+        if !isPoints { return definition.formatter().text(total) }
         return
             "\(Numerals.number(total, decimals: Int(exactly: total.double) == nil ? 3 : 0)) \(total.double == 1 ? "point" : "points")"
     }

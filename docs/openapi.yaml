@@ -548,6 +548,7 @@ paths:
       parameters:
         - {name: ranking, in: query, description: "A level such as `track:alps`. Only the player's entries on it are removed, and the other rankings are derived again.", schema: {type: string}}
         - $ref: "#/components/parameters/query_dimension"
+        - {$ref: "#/components/parameters/query_force", description: "If true, it may change who wins the prizes of a season that has ended, instead of failing with `season_closed`."}
       responses:
         "204": {description: The deletion succeeded.}
         default: {$ref: "#/components/responses/Problem"}
@@ -1847,6 +1848,7 @@ paths:
       parameters:
         - $ref: "#/components/parameters/query_by-levels"
         - {name: purge, in: query, description: "Also deletes its scores, even in closed seasons. This can't be undone.", schema: {type: boolean, default: false}}
+        - {$ref: "#/components/parameters/query_force", description: "If true, it may change who wins the prizes of a season that has ended, instead of failing with `season_closed`."}
       responses:
         "202": {description: "The purge continues in the background.", content: {application/json: {schema: {$ref: "#/components/schemas/ChangedLevel"}}}}
         "204": {description: "The level has no settings, or is gone."}

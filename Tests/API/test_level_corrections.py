@@ -134,6 +134,41 @@ class Corrections(BoardTest):
         self.strike("ann", 1)
         self.assertEqual((self.scores("missed")["ann"], self.scores("missed", **DAY)["ann"]), (46, 12))
 
+    def test_a_player_is_removed_from_a_cleared_level(self):
+        self.start("twice")
+        for _ in range(2):
+            self.do("POST /levels/b/clear")
+        self.do("DELETE /entries/cid", ranking="round:b")
+        self.do("DELETE /entries/bob")
+        self.assert_lasts()
+        self.assertNotIn("cleared_at", self.do("POST /levels/b/undo-clear"))
+        self.assertEqual(self.scores("twice", ranking="round:b"), {"ann": 30})
+        self.assert_lasts()
+
+    def test_only_force_moves_the_prize_of_an_ended_season(self):
+        self.start("ended", windows=[{"name": "day", "every": "day", "grace": 50_000}],
+                   rewards=[{"name": "cup", "rank": 1, "ranking": "standings"}])
+        self.next_day()
+        self.assertEqual([self.code("DELETE /entries/ann", ranking="round:b"), self.code("DELETE /levels/b", purge="true")],
+                         ["season_closed"] * 2)
+        self.do("DELETE /entries/ann", ranking="round:b", force="true")
+        self.next_day()
+        self.assertEqual(self.code("DELETE /levels/b", purge="true"), "season_closed")
+        self.assertEqual(self.table(**DAY), {"bob": 27, "cid": 20, "ann": 10})
+        self.do("DELETE /levels/b", purge="true", force="true")
+        self.assertEqual(self.table(**DAY), {"ann": 10, "bob": 7})
+
+    def test_a_level_that_is_retired_still_counts_in_an_ended_season(self):
+        for board, standings in {"cup": {"by": "sum"}, "plain": None}.items():
+            self.start(board, windows=[{"name": "day", "every": "day", "grace": 50_000}], standings=standings)
+            self.do("PUT /levels/a", {"retired": True})
+            self.next_day()
+            self.do("PUT /levels/b", {"retired": True})
+            late = {"at": "2031-03-03T23:00:00Z"}
+            codes = [self.submit(board, "dan", 50, dimensions={"round": level}, **more).get("code")
+                     for level, more in (("a", late), ("b", {}), ("b", late))]
+            self.assertEqual(codes, ["level_retired", "level_retired", None])
+
     def test_a_corrected_round_follows_a_clear(self):
         self.start("corrected")
         self.do("POST /levels/b/clear")

@@ -74,9 +74,9 @@ export interface Leaderboard extends game.Leaderboard {
   /** Brings back the scores of the last clear, for seven days. Fails with `version_conflict` if the level has new scores. */
   undoLevelClear(value: string, options?: LevelOptions): Promise<Level>
   /** Deletes the level and its scores for good, even in closed seasons. Returns false if that continues in the background. */
-  purgeLevel(value: string, options?: LevelOptions): Promise<boolean>
+  purgeLevel(value: string, options?: LevelOptions & { force?: boolean }): Promise<boolean>
   /** Removes the user's result on one level, named like `track:alps`. */
-  removeLevelEntry(user: string, ranking: string, options?: Abortable): Promise<void>
+  removeLevelEntry(user: string, ranking: string, options?: Abortable & { force?: boolean }): Promise<void>
 }
 
 export interface LevelOptions extends Abortable {

@@ -223,14 +223,14 @@ export class Leaderboard extends internals.Leaderboard {
   }
 
   /** @param {string} value @param {Fields} options */
-  async purgeLevel(value, { by, signal } = {}) {
-    return !(await this.#laurel.request('DELETE', `${this.#path}/levels/${segment(value)}?${search({ by, purge: true })}`, undefined, { signal }))
+  async purgeLevel(value, { by, force, signal } = {}) {
+    return !(await this.#laurel.request('DELETE', `${this.#path}/levels/${segment(value)}?${search({ by, force, purge: true })}`, undefined, { signal }))
   }
 
   // A missing ranking is sent too, and refused. Without one, the route would remove the player from all rankings.
   /** @param {string} user @param {string} ranking @param {Fields} options */
-  async removeLevelEntry(user, ranking, { signal } = {}) {
-    await this.#laurel.request('DELETE', `${this.#path}/entries/${segment(user)}?ranking=${segment(ranking)}`, undefined, { signal })
+  async removeLevelEntry(user, ranking, { force, signal } = {}) {
+    await this.#laurel.request('DELETE', `${this.#path}/entries/${segment(user)}?${search({ force, ranking: `${ranking}` })}`, undefined, { signal })
   }
 
   /** @param {string} method @param {string} route @param {Fields} options @param {Fields} [body] */

@@ -69,7 +69,10 @@ extension AdminProblem {
             self.init(.notPossible, "The tournament isn’t accepting scores right now.")
         case .objection(.copyOutdated): self.init(.notPossible, DeletedLeaderboard.outdatedAdvice)
         case .objection(.historyIncomplete): self.init(.notPossible, StrikeWarning.missingScores.message)
-        case .objection(.seasonNotFinal): self.init(.notPossible, "The season hasn’t closed yet.")
+        case .objection(.seasonNotFinal):
+            self.init(
+                .notPossible,
+                "A season has ended but not closed yet. It closes after its grace period and its waiting runs.")
         case .objection(.alreadyClaimed), .objection(.noReward):
             self.init(.notPossible, "This player has no claim to upgrade.")
         case .objection(.claimsHeld): self.init(.notPossible, "Claims are waiting for a review or a confirmation.")
@@ -83,7 +86,7 @@ extension AdminProblem {
         case .objection(.levelHasNewScores): self.init(.notPossible, "The level has new scores since it was cleared.")
         case .objection(.unknownAdjustment): self.init(.notFound, "These points were removed already.")
         case .objection(.endedSeason):
-            self.init(.notPossible, "This would change a season that has ended. Confirm that first.")
+            self.init(.notPossible, "This would change a season that has ended. Tick the box to do that.")
         case .objection(.runDecided): self.init(.notPossible, "This run already has a verdict, or has expired.")
         case .objection(.olderNodes):
             self.init(.notPossible, "This will be available once all nodes have been upgraded.")

@@ -41,7 +41,10 @@ class CorrectionSteps(LevelSteps):
             self.seen["removed from a level"] += 1
 
         self.pause()
-        self.check(f"DELETE /entries/{user}", remove, ranking=f"car:{car}")
+        moves_prizes = any(board.has_prizes(season) and user in season.table.runs[car] for season in board.waiting_seasons(self.now))
+        if moves_prizes:
+            self.check(f"DELETE /entries/{user}", lambda: {"code": "season_closed"}, ranking=f"car:{car}")
+        self.check(f"DELETE /entries/{user}", remove, ranking=f"car:{car}", force="true" if moves_prizes else None)
         self.pause()
 
     def undo_level_clear(self) -> None:
@@ -65,5 +68,7 @@ class CorrectionSteps(LevelSteps):
         if board.all_time.runs[car] or car in board.levels.settings or car in board.levels.cleared_at:
             self.pause()
             self.replays.pop(self.name, None)
-            self.check(f"DELETE /levels/{car}", lambda: board.purge_level(car, self.now), purge="true")
+            if any(board.has_prizes(season) and season.table.runs[car] for season in board.waiting_seasons(self.now)):
+                self.check(f"DELETE /levels/{car}", lambda: {"code": "season_closed"}, purge="true")
+            self.check(f"DELETE /levels/{car}", lambda: board.purge_level(car, self.now), purge="true", force="true")
             self.audited["level.purge"] += 1

@@ -380,13 +380,13 @@ class Leaderboard:
         """Brings back the scores of the last clear, for seven days and unless the level has new ones. Needs the admin scope."""
         return wait(self._board.undo_level_clear(value, by=by))
 
-    def purge_level(self, value: str, *, by: str | None = None) -> bool:
+    def purge_level(self, value: str, *, by: str | None = None, force: bool = False) -> bool:
         """Deletes a level and all its scores for good. False if that continues in the background. Needs the admin scope."""
-        return wait(self._board.purge_level(value, by=by))
+        return wait(self._board.purge_level(value, by=by, force=force))
 
-    def remove_level_entry(self, user: str, ranking: str) -> None:
+    def remove_level_entry(self, user: str, ranking: str, *, force: bool = False) -> None:
         """Removes a user's result on one level, named like "track:alps". Needs the admin scope."""
-        wait(self._board.remove_level_entry(user, ranking))
+        wait(self._board.remove_level_entry(user, ranking, force=force))
 
     def adjustments(self, **query: Unpack[AdjustmentQuery]) -> AdjustmentPage:
         """The bonus and penalty points of the standings, oldest first. Needs the admin scope."""

@@ -139,14 +139,15 @@ class AsyncLeaderboard:
         """Brings back the scores of the last clear, for seven days and unless the level has new ones. Needs the admin scope."""
         return ListedLevel.of(await self._session.request("POST", self._path(f"levels/{segment(value)}/undo-clear", {"by": by})))
 
-    async def purge_level(self, value: str, *, by: str | None = None) -> bool:
+    async def purge_level(self, value: str, *, by: str | None = None, force: bool = False) -> bool:
         """Deletes a level and all its scores for good. False if that continues in the background. Needs the admin scope."""
-        return await self._session.request("DELETE", self._path(f"levels/{segment(value)}", {"by": by, "purge": True})) is None
+        path = self._path(f"levels/{segment(value)}", {"by": by, "purge": True, "force": force or None})
+        return await self._session.request("DELETE", path) is None
 
-    async def remove_level_entry(self, user: str, ranking: str) -> None:
+    async def remove_level_entry(self, user: str, ranking: str, *, force: bool = False) -> None:
         """Removes a user's result on one level, named like "track:alps". Needs the admin scope."""
         # None is sent too, and refused. Without a ranking, the route would remove the player from all rankings.
-        await self._session.request("DELETE", self._path(f"entries/{segment(user)}", {"ranking": str(ranking)}))
+        await self._session.request("DELETE", self._path(f"entries/{segment(user)}", {"ranking": str(ranking), "force": force or None}))
 
     async def adjustments(self, **query: Unpack[AdjustmentQuery]) -> AdjustmentPage:
         """The bonus and penalty points of the standings, oldest first. Needs the admin scope."""

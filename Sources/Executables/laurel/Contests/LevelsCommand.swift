@@ -116,7 +116,7 @@ struct LevelsCommand: AsyncParsableCommand {
 
         func run() async throws {
             let level = try await target.board.ask(.post, "\(target.path)/undo-clear", target.query)
-            let state = level["clearing"] == nil ? "are back" : "are returning in the background"
+            let state = level["clearing"] == nil ? "are back in its open rankings" : "are returning in the background"
             try target.board.show(level, text: "The scores of \(target.level) \(state).")
         }
     }
@@ -125,11 +125,12 @@ struct LevelsCommand: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "Remove one player's entry from a level.")
         @OptionGroup var target: Target
         @Argument(help: "The player's id.") var user: String
+        @OptionGroup var reach: AdjustmentsCommand.Reach
 
         func run() async throws {
             let dimension = try await target.board.ask(.get, "levels", target.query + [("limit", "1")])[cell: "by"]
             _ = try await target.board.ask(
-                .delete, "entries/\(escaped(user))", [("ranking", "\(dimension):\(target.level)")])
+                .delete, "entries/\(escaped(user))", [("ranking", "\(dimension):\(target.level)")] + reach.query)
         }
     }
 
@@ -138,10 +139,11 @@ struct LevelsCommand: AsyncParsableCommand {
             abstract: "Delete a level with all its scores, even in closed seasons.")
         @OptionGroup var target: Target
         @OptionGroup var confirmation: Confirmation
+        @OptionGroup var reach: AdjustmentsCommand.Reach
 
         func run() async throws {
             try confirmation.check("This deletes \(target.level) with all its scores, and can't be undone.")
-            _ = try await target.board.ask(.delete, target.path, target.query + [("purge", "true")])
+            _ = try await target.board.ask(.delete, target.path, target.query + [("purge", "true")] + reach.query)
         }
     }
 }

@@ -83,18 +83,24 @@ package struct LevelEntriesRequest: LeaderboardChange, Hashable, FieldCoded {
     package let change: Change
     /// Set for `removePlayer`.
     package let user: [UInt8]
+    /// Whether it may change who wins the prizes of a season that has ended.
+    package let isForced: Bool
 
-    package init(_ key: LeaderboardKey, _ level: LevelName, _ change: Change, user: [UInt8] = []) {
-        (self.key, self.level, self.change, self.user) = (key, level, change, user)
+    package init(
+        _ key: LeaderboardKey, _ level: LevelName, _ change: Change, user: [UInt8] = [], isForced: Bool = false
+    ) {
+        (self.key, self.level, self.change, self.user, self.isForced) = (key, level, change, user, isForced)
     }
 
     package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> LevelChange {
         switch change {
-        case .removePlayer: try shard.levelClearing.remove(user, from: level, in: key, into: &record)
+        case .removePlayer:
+            try shard.levelClearing.remove(user, from: level, in: key, isForced: isForced, into: &record)
         case .undoClear: try shard.levelClearing.undo(level, in: key, into: &record)
-        case .purge: try shard.levelClearing.purge(level, in: key, into: &record)
+        case .purge: try shard.levelClearing.purge(level, in: key, isForced: isForced, into: &record)
         }
     }
 
-    package static let layout = Layout(Self.init, .value(\.key), .value(\.level), .value(\.change), .bytes(\.user))
+    package static let layout = Layout(
+        Self.init, .value(\.key), .value(\.level), .value(\.change), .bytes(\.user), .flag(\.isForced))
 }

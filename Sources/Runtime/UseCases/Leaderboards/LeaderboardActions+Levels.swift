@@ -44,18 +44,23 @@ extension LeaderboardActions {
 
     /// Deletes a level with its settings and all its scores, even those of closed seasons.
     @discardableResult
-    package func purgeLevel(_ level: LevelName, in id: String, by principal: Principal) async throws -> Positioned<
-        LevelChange
-    > {
-        let request = LevelEntriesRequest(try principal.authorize(id), level, .purge)
+    package func purgeLevel(_ level: LevelName, in id: String, isForced: Bool, by principal: Principal) async throws
+        -> Positioned<
+            LevelChange
+        >
+    {
+        let request = LevelEntriesRequest(try principal.authorize(id), level, .purge, isForced: isForced)
         return try await finish("level.purge", level, in: request.key, by: principal) { try await apply(request) }
     }
 
     /// Removes one player's entries from the open rankings of a level.
-    package func removeEntry(of user: [UInt8], from level: LevelName, in id: String, by principal: Principal)
+    package func removeEntry(
+        of user: [UInt8], from level: LevelName, in id: String, isForced: Bool, by principal: Principal
+    )
         async throws
     {
-        let request = LevelEntriesRequest(try principal.authorize(id), level, .removePlayer, user: user)
+        let request = LevelEntriesRequest(
+            try principal.authorize(id), level, .removePlayer, user: user, isForced: isForced)
         _ = try await audited("player.remove", id, player: user, by: principal, detail: level.auditText) {
             try await apply(request)
         }

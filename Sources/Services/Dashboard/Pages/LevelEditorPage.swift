@@ -106,8 +106,12 @@ struct LevelEditorPage: DashboardPage {
             <section><h2>Remove a player</h2><form class="stack" method="post" action="\(path)">\
             \(hiddenInputs(identity + [("do", "remove")]))\
             \(mistake(if: form["do"] == "remove").input("user", "Player ID", form["user"] ?? query["user"], "required autocomplete=\"off\"", hint: "Removes their entry from this level’s open rankings. This can’t be undone."))\
-            <p class="acts"><button class="button danger">Remove entry</button></p></form></section></div>
+            \(forcing)<p class="acts"><button class="button danger">Remove entry</button></p></form></section></div>
             """
+    }
+
+    private var forcing: HTML {
+        "<p>\(checkbox("force", "Even if that changes who wins the prizes of a season that has ended", false))</p>"
     }
 
     private func undoing(_ level: Level) -> HTML? {
@@ -126,7 +130,7 @@ struct LevelEditorPage: DashboardPage {
             "name", "Type \(id) to confirm", nil, "autocomplete=\"off\"")
         let purging = dialog(
             id: "purge", identity + [("do", "purge")], to: "\(path)#purge", "Delete <bdi>\(level.label)</bdi>?",
-            "<p>This deletes its settings and all its scores, which also changes the standings of closed seasons. This can’t be undone.</p>\(field)",
+            "<p>This deletes its settings and all its scores, which also changes the standings of closed seasons. This can’t be undone.</p>\(field)\(forcing)",
             "Delete level")
         return "\(clearDialog(level))\(purging)"
     }
@@ -168,12 +172,14 @@ struct LevelEditorPage: DashboardPage {
             guard context.form["name"] == context.id else {
                 throw AdminProblem(.invalidFields, "Type \(context.id) to confirm. Nothing was deleted.")
             }
-            try await context.actions.purgeLevel(name, in: context.id, by: context.principal)
+            try await context.actions.purgeLevel(
+                name, in: context.id, isForced: context.form.has("force"), by: context.principal)
             return .redirect(to: "\(context.boardPath)/levels?dimension=\(page.dimension)#")
         case "remove":
             do {
                 let user = try await context.player(context.form, on: context.id).name
-                try await context.actions.removeEntry(of: user, from: name, in: context.id, by: context.principal)
+                try await context.actions.removeEntry(
+                    of: user, from: name, in: context.id, isForced: context.form.has("force"), by: context.principal)
             } catch ServiceError.refused(.unknownUser) {
                 throw AdminProblem(.invalidFields, "No player with this ID has an entry on this level.")
             }

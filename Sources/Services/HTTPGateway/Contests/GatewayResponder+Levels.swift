@@ -22,7 +22,7 @@ extension GatewayResponder {
         Route(.put, "/v1/leaderboards/{id}/levels/{level}", scope: .admin, query: [.by]) {
             try await $0.setLevel($1, $2, $3)
         },
-        Route(.delete, "/v1/leaderboards/{id}/levels/{level}", scope: .admin, query: [.by, .purge]) {
+        Route(.delete, "/v1/leaderboards/{id}/levels/{level}", scope: .admin, query: [.by, .purge, .force]) {
             try await $0.deleteLevel($1, $2, $3)
         },
         Route(.post, "/v1/leaderboards/{id}/levels/{level}/clear", scope: .admin, query: [.by]) {
@@ -106,7 +106,8 @@ extension GatewayResponder {
     private func deleteLevel(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
         let (id, level) = try (match.leaderboardID(), match.level(query))
         if try query.flag(.purge) {
-            let change = try await actions.purgeLevel(level, in: id, by: inquiry.principal)
+            let change = try await actions.purgeLevel(
+                level, in: id, isForced: query.flag(.force), by: inquiry.principal)
             if change.value.level.isClearing { return answer(stepsOf: change) }
         } else {
             try await actions.setLevel(level, to: nil, in: id, by: inquiry.principal)

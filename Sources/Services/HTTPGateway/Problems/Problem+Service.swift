@@ -113,7 +113,7 @@ extension Problem {
         case .undeclaredLevel: self.init(.invalidValue, at: "dimensions", "Players can only play declared levels.")
         case .unknownAdjustment: self.init(.unknownAdjustment, "It may have been removed already.")
         case .endedSeason:
-            self.init(.seasonClosed, "This would change a season that has ended. Add force=true to do that.")
+            self.init(.seasonClosed, "This would change a season that has ended. To do that, add force=true (--force).")
         case .noRuns: self.init(.runsNotEnabled, "Add runs to the leaderboard's definition.")
         case .runRequired: self.init(.runRequired, "Start a run, and send its ticket as the score's run.")
         case .runInvalid:

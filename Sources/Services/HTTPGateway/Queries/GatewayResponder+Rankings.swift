@@ -29,7 +29,7 @@ extension GatewayResponder {
         Route(.post, "/v1/leaderboards/{id}/ranks", scope: .read, query: Parameter.board + [.at, .atLeast, .sorted]) {
             try await $0.ranks($1, $2, $3)
         },
-        Route(.delete, "/v1/leaderboards/{id}/entries/{user}", scope: .admin, query: [.ranking, .dimension]) {
+        Route(.delete, "/v1/leaderboards/{id}/entries/{user}", scope: .admin, query: [.ranking, .dimension, .force]) {
             try await $0.removeEntry($1, $2, $3)
         },
     ]
@@ -247,7 +247,8 @@ extension GatewayResponder {
         let (key, board) = try (inquiry.key(match), query.board())
         if let value = board.value, board.clanDimension == nil {
             let level = LevelName(dimension: board.dimension, value: value)
-            try await actions.removeEntry(of: match.userName(), from: level, in: key.id, by: inquiry.principal)
+            try await actions.removeEntry(
+                of: match.userName(), from: level, in: key.id, isForced: query.flag(.force), by: inquiry.principal)
         } else if query[.ranking] == nil {
             try await actions.removeEntry(of: match.userName(), from: key.id, by: inquiry.principal)
         } else {

@@ -9,7 +9,8 @@ struct ClearedEntries {
 
     /// Starts keeping the entries of a clear, in place of an earlier one's. Returns false if it needs another step.
     func begin(at time: Timestamp, in level: Leaderboard, _ record: inout RecordBuilder) -> Bool {
-        if level.clearedEntries?.clearedAt == time { return true }
+        // Clearing an empty level again must not cost the undo.
+        if let kept = level.clearedEntries, kept.clearedAt == time || level.allTime.count == 0 { return true }
         guard dropSome(of: level, &record) else { return false }
         shard.setNote(
             Note.clearedEntries, KeptClear(clearedAt: time, until: time.advanced(by: Level.undoTime)).encoded,
@@ -42,9 +43,11 @@ struct ClearedEntries {
             score.receivedAt <= clear.clearedAt
         else { return }
         let isOneScore = level.form.definition.columns.allSatisfy { $0.operator == .best }
-        if !isOneScore || kept.entries.contains(where: { $0.entry.at == score.at }) {
-            log(.drop, of: user, in: level, &record)
-        }
+        if !isOneScore || kept.entries.contains(where: { $0.entry.at == score.at }) { drop(user, in: level, &record) }
+    }
+
+    func drop(_ user: [UInt8], in level: Leaderboard, _ record: inout RecordBuilder) {
+        log(.drop, of: user, in: level, &record)
     }
 
     /// Returns true once nothing is kept any longer.

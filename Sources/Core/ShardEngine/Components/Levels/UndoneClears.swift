@@ -12,6 +12,18 @@ struct UndoneClear: FieldCoded {
     static let layout = Layout(Self.init, .value(\.clear), .value(\.undo), .value(\.waiting))
 }
 
+extension Levels {
+    func remember(
+        undone clears: [StoredLevel.Clear], of id: LevelID, missing waiting: [SeasonName], in whole: Leaderboard,
+        _ record: inout RecordBuilder
+    ) {
+        let undo = StoredLevel.Clear(arrivedBy: record.time, at: whole.time(at: record.time), request: nil)
+        let new = clears.map { UndoneClear(clear: $0, undo: undo, waiting: waiting) }
+        let all = Array((whole.undoneClears(of: id) + new).suffix(StoredLevel.clearCountMax))
+        shard.setNote(id.undoneNote, all.encoded, in: whole, &record)
+    }
+}
+
 extension Leaderboard {
     var hasUndoneClears: Bool { form.hasLevels && hasNotes && members.notes.contains(prefix: Note.undoneClears) }
 

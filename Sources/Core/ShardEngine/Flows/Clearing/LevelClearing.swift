@@ -26,10 +26,18 @@ package struct LevelClearing {
     }
 
     /// Begins deleting a level with its settings and all its seasons.
-    package func purge(_ name: LevelName, in key: LeaderboardKey, into record: inout RecordBuilder) throws(Refusal)
+    ///
+    /// - Parameter isForced: even if it was played in a season with prizes that has ended
+    package func purge(_ name: LevelName, in key: LeaderboardKey, isForced: Bool, into record: inout RecordBuilder)
+        throws(Refusal)
         -> LevelChange
     {
         guard shard.mayWrite(revision: 4) else { throw .objection(.olderNodes) }
+        let whole = try shard.defined(key, at: record.time)
+        let level = try LevelRankings(shard.levels.changeable(name, of: whole), of: whole, in: shard)?.level
+        if !isForced, let level, level.seasons.contains(where: { decidesPrizes($0.name, of: whole, at: record.time) }) {
+            throw .objection(.endedSeason)
+        }
         return try begin(.purge, name, in: key, requestKey: nil, into: &record)
     }
 
@@ -43,23 +51,21 @@ package struct LevelClearing {
             guard work == [Work.undo.rawValue] else { throw .objection(.busy) }
             return shard.levels.change(of: id, in: whole, isChange: false)
         }
-        guard var stored = whole.storedLevel(id), let clear = stored.clears.popLast(),
+        guard var stored = whole.storedLevel(id),
             let level = try LevelRankings(id, of: whole, in: shard)?.level, let kept = level.clearedEntries,
-            kept.clearedAt == clear.arrivedBy, record.time < kept.until,
-            whole.replays.recomputedAt ?? clear.arrivedBy <= clear.arrivedBy
+            let first = stored.clears.firstIndex(where: { $0.arrivedBy == kept.clearedAt }), record.time < kept.until,
+            whole.replays.recomputedAt ?? kept.clearedAt <= kept.clearedAt
         else { throw .objection(.noLevelClearToUndo) }
         guard level.allTime.count == 0 else { throw .objection(.levelHasNewScores) }
         try whole.account?.require(Holdings(entries: level.clearedEntryCount))
         try shard.propose(.levelClear(whole, name), into: &record)
+        // Later clears found the level empty.
+        let clears = Array(stored.clears[first...])
+        stored.clears.removeLast(clears.count)
         try shard.levels.store(stored, as: id, in: whole, &record)
         let now = whole.time(at: record.time)
-        let waiting = whole.seasons.filter {
-            !$0.isClosed && whole.awaitsClosing($0, at: now) && whole.willHaveResult($0)
-        }
-        let undone = UndoneClear(
-            clear: clear, undo: .init(arrivedBy: record.time, at: now, request: nil), waiting: waiting.map(\.name))
-        let all = Array((whole.undoneClears(of: id) + [undone]).suffix(StoredLevel.clearCountMax))
-        shard.setNote(id.undoneNote, all.encoded, in: whole, &record)
+        let waiting = whole.seasons.filter { whole.awaitsClosing($0, at: now) && whole.willHaveResult($0) }
+        shard.levels.remember(undone: clears, of: id, missing: waiting.map(\.name), in: whole, &record)
         shard.clearedEntries.postponeExpiry(in: level, &record)
         return start(.undo, id, of: whole, &record)
     }
@@ -77,7 +83,11 @@ package struct LevelClearing {
     }
 
     /// Takes one player's entries out of a level's open rankings, at once.
-    package func remove(_ user: [UInt8], from name: LevelName, in key: LeaderboardKey, into record: inout RecordBuilder)
+    ///
+    /// - Parameter isForced: even if one is in a season with prizes that has ended
+    package func remove(
+        _ user: [UInt8], from name: LevelName, in key: LeaderboardKey, isForced: Bool, into record: inout RecordBuilder
+    )
         throws(Refusal) -> LevelChange
     {
         let whole = try shard.defined(key, at: record.time)
@@ -90,6 +100,12 @@ package struct LevelClearing {
             rankings.level.storedEntry(of: user, in: nil) != nil || rankings.level.clearedPlayer(user) != nil
         else { throw .unknownUser }
         try rankings.catchUp(&record)
+        for slot in isForced ? [] : rankings.level.seasons.filter({ !$0.isClosed && !$0.isDraft })
+        where rankings.level.storedEntry(of: user, in: slot.name) != nil
+            && decidesPrizes(slot.name, of: whole, at: record.time)
+        {
+            throw .objection(.endedSeason)
+        }
         let leaders = [whole, rankings.level].map { shard.leaders(of: $0, watching: user) }
         try rankings.remove(user, keeping: nil, &record)
         let removals: [StoredLevel.Clear] = whole.members.notes.decoded(id.removalNote(of: user)) ?? []
@@ -100,6 +116,15 @@ package struct LevelClearing {
         for former in leaders { shard.announceLeaders(since: former, into: &record) }
         whole.recheck()
         return shard.levels.change(of: id, in: whole, isChange: true)
+    }
+
+    /// Whether a season has ended, and has a result or will get one.
+    private func decidesPrizes(_ season: SeasonName, of whole: Leaderboard, at time: Timestamp) -> Bool {
+        guard let slot = whole.index(ofSeason: season.id, window: season.window).map({ whole.seasons[$0] }) else {
+            return false
+        }
+        if slot.isClosed { return whole.hasResult(slot) }
+        return whole.awaitsClosing(slot, at: whole.time(at: time)) && whole.willHaveResult(slot)
     }
 
     private func begin(

@@ -46,8 +46,11 @@ struct LevelRankings {
         record.work += 1 + lost.count + 2 * mix.count
         guard let place else {
             try rewrite(plan, of: user, reserving: 0, &record)
-            _ = user.withUnsafeBytes { name in
-                shard.apply(shard.log(RemovalOperation(leaderboard: level.number, user: name), into: &record))
+            if lost.isEmpty { return shard.clearedEntries.drop(user, in: level, &record) }
+            user.withUnsafeBytes { name in
+                let wasThere = shard.apply(
+                    shard.log(RemovalOperation(leaderboard: level.number, user: name), into: &record))
+                precondition(wasThere, "the entries were just found")
             }
             return
         }

@@ -42,6 +42,12 @@ struct BoardPlan {
                 }
             }
             for level in wanted {
+                if level.dimension == nil, dimensions.count > 1 {
+                    throw Failure(
+                        .usage,
+                        "The level \(Output.printable(level.value)) needs \"by\", since there are several run dimensions."
+                    )
+                }
                 guard let dimension = level.dimension ?? dimensions.first, dimensions.contains(dimension) else {
                     throw Failure(
                         .usage, "The level \(Output.printable(level.value)) needs a dimension with \"of\":\"run\".")

@@ -4,7 +4,7 @@ import Formats
 struct DeclaredLevel {
     private static let settingNames = ["title", "min", "max", "retired"]
 
-    /// Its dimension. Nil for the leaderboard's first.
+    /// Its dimension. Nil for the leaderboard's only one.
     var dimension: String?
     let value: String
     /// The body of its `PUT`.
@@ -38,17 +38,18 @@ struct DeclaredLevel {
         }
     }
 
-    /// Those of a leaderboard, with the dimension left out for the first one.
+    /// Those of a leaderboard, with the dimension left out if there is only one.
     static func all(of id: String, with definition: JSONValue, _ client: AdminClient) async throws -> [Self] {
         var found: [Self] = []
-        for (index, dimension) in definition.levelDimensions.enumerated() {
+        let dimensions = definition.levelDimensions
+        for dimension in dimensions {
             let pages = try await allPages(of: "levels") { cursor, _ in
                 try await client.send(
                     .get, "leaderboards/\(escaped(id))/levels",
                     query: [("by", dimension), ("limit", "1000"), ("cursor", cursor)], expecting: "levels")
             }
             found += pages[list: "levels"].filter { $0[flag: "declared"] }.map {
-                Self($0, value: $0[text: "value"] ?? "", dimension: index == 0 ? nil : dimension)
+                Self($0, value: $0[text: "value"] ?? "", dimension: dimensions.count == 1 ? nil : dimension)
             }
         }
         return found

@@ -68,7 +68,9 @@ struct ImportTargets {
         guard sums || board.has(operator: "count") else { return nil }
         if isRedis { return "adds scores up, and Redis may name a member twice. Use the operator latest or best." }
         if mayAdd || board.entryCount == 0 || !found.meetsEntries { return nil }
+        let advice = board.runDimensions.isEmpty ? "" : " To replace a level, clear it and import only its rows."
         return "adds scores up, and has some. --add adds these, except those of the same import in the last 24 hours."
+            + advice
     }
 
     private func create(_ id: String, for found: PreparedImport.Board) async throws -> DescribedBoard {

@@ -46,7 +46,8 @@ struct AdjustmentsPage: DashboardPage {
         let dialogs: [HTML] = page.adjustments.map { adjustment in
             dialog(
                 "remove", on: ("adjustment", adjustment.idText), to: path, "Remove these points?",
-                "<p><bdi>\(adjustment.reason)</bdi></p>\(forcing)", "Remove")
+                "<p>\(Words.plain(Thousandths.value(adjustment.points))) for \(link(to: text(of: adjustment.user))): <bdi>\(adjustment.reason)</bdi></p>\(forcing)",
+                "Remove")
         }
         return frame(
             "Bonuses and penalties of \(thisBoardText)", in: "Leaderboards", trail: boardTrail,
@@ -77,7 +78,7 @@ struct AdjustmentsPage: DashboardPage {
             <div class="beside"><section><h2>Add points</h2><form class="stack" method="post" action="\(path)" autocomplete="off">\
             \(hiddenInputs([("do", "add"), ("once", String(now.milliseconds))]))\(mistake.message)\
             \(input("user", "Player ID", "required"))\
-            \(input("points", "Points", "required", "Such as 1 or -2.5. With a sum of scores, in their unit."))\
+            \(input("points", "Points", "required", "Such as 1 or -2.5. With a sum of scores, in the unit that your game sends, such as milliseconds."))\
             \(input("reason", "Reason", "required dir=\"auto\""))\
             \(input("at", "Date (UTC)", "type=\"datetime-local\"", "Optional. The default is now."))\(forcing)\
             <p class="acts"><button class="button first">Add points</button></p></form></section></div>

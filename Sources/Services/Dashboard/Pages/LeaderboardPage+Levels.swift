@@ -59,7 +59,7 @@ extension LeaderboardPage {
         guard let found = levels.records else { return nil }
         let format = ScoreFormat(found.records.map(\.score), of: summary.definition)
         let items: [HTML] = found.rows.compactMap { row in
-            guard let record = found.record(of: row), !row.level.isRetired else { return nil }
+            guard let record = found.record(of: row), !row.level.isRetired || isOver() else { return nil }
             var ranking = board
             (ranking.dimension, ranking.value) = (found.dimension, row.level.value)
             return """
@@ -69,7 +69,7 @@ extension LeaderboardPage {
                 """
         }
         let hasStandings = summary.definition.contest.standings != nil
-        let adjusting: HTML? = hasStandings ? " <a href=\"\(boardPath)/adjustments\">Bonuses and penalties</a>" : nil
+        let adjusting: HTML? = hasStandings ? " · <a href=\"\(boardPath)/adjustments\">Bonuses and penalties</a>" : nil
         let list: HTML? = items.isEmpty ? nil : "<ul class=\"marks\">\(items)</ul>"
         return """
             <section data-fresh="records"><h2>Best on each \(found.dimension)</h2>\(list)\

@@ -166,7 +166,7 @@ struct LeaderboardPage: DashboardPage {
         return "<strong>\(name)</strong> leads \(thisBoard) by <strong>\(lead)</strong>."
     }
 
-    private func isOver() -> Bool {
+    func isOver() -> Bool {
         guard let end = summary.end else { return false }
         return summary.page.isOverByTestClock ?? (end <= now)
     }

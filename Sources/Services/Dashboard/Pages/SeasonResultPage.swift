@@ -109,7 +109,7 @@ struct SeasonResultPage: DashboardPage {
         let mayConfirm = mayChange && result.state == .held
         let action: HTML? =
             mayConfirm ? "<p><a class=\"button\" href=\"#confirm\">Confirm the result…</a></p>" : nil
-        let groupTables = groupSections(groups, of: definition, in: whole, at: "\(path)?\(whole.query)&")
+        let groupTables = groupSections(groups, of: definition, in: whole, at: "\(path)?\(whole.query)&", isOver: true)
         let isDone = query["done"] == "confirm-result" && result.state == .settled
         return frame(
             "The result of \(thisBoardText)", in: "Leaderboards", trail: boardTrail,
@@ -277,7 +277,7 @@ struct SeasonResultPage: DashboardPage {
         let items: [HTML] = lines.map { "<li>\($0) <strong>\($1)</strong></li>" }
         let list: HTML =
             items.isEmpty
-            ? "<p>\(definition.runDimensions.isEmpty ? "It" : "This ranking") has no rewards or leagues.</p>"
+            ? "<p>\(definition.runDimensions.isEmpty && groups.isEmpty ? "It" : "This ranking") has no rewards or leagues.</p>"
             : "<ul class=\"marks\">\(items)</ul>"
         return """
             <section><h2>Rules of this season</h2>\(list)

@@ -17,8 +17,10 @@ extension RequestContext {
 
 extension View {
     /// - Parameter address: of this page, ready for a further parameter
+    /// - Parameter isOver: leaves out the present rule, since the season may have had another
     func groupSections(
-        _ pages: [GroupPage], of definition: LeaderboardDefinition, in season: BoardSelector, at address: String
+        _ pages: [GroupPage], of definition: LeaderboardDefinition, in season: BoardSelector, at address: String,
+        isOver: Bool = false
     ) -> [HTML] {
         zip(definition.contest.groups, pages).map { rule, page -> HTML in
             let format = ScoreFormat(page.groups.map(\.score), of: definition)
@@ -36,9 +38,10 @@ extension View {
                 end < page.total
                 ? "<p><a class=\"more\" href=\"\(address)groups=\(end)\">More groups</a></p>" : nil
             let counted = rule.top.map { "its best \(Words.count($0, "member"))" } ?? "all its members"
+            let scoring = isOver ? "" : ", each with the \(rule.isAverage ? "average" : "sum") of \(counted)"
             return """
                 <section><h2>By \(rule.dimension)\(page.season.map { ", \($0)" } ?? "")</h2>
-                <p>\(Words.count(page.total, "group")), each with the \(rule.isAverage ? "average" : "sum") of \(counted).</p>
+                <p>\(Words.count(page.total, "group"))\(scoring).</p>
                 \(dataTable(rows, .place, "Group", .extraNumber("Members"), .number("Score"), kind: "ranking"))\(more)</section>
                 """
         }

@@ -125,7 +125,7 @@ class Twin(unittest.TestCase):
             self.play(Batch([RUN_SEEDS[1]], 30, {*INTERRUPTIONS, *LATER_FEATURES}))
 
     def test_canary_a_twin_with_other_winners_differs(self) -> None:
-        with mock.patch.object(Winners, "rows", return_value=[]), self.assertRaisesRegex(AssertionError, r"/winners\S* \.winners has"):
+        with mock.patch.object(Winners, "rows", return_value=[]), self.assertRaisesRegex(AssertionError, r"/winners\S* \.displaced has"):
             self.play(Batch(list(range(5)), 100, {*INTERRUPTIONS, *EXTRA_FEATURES, "friends"}))
 
     def test_canary_a_request_counts_only_for_its_own_route(self) -> None:

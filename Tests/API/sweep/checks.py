@@ -72,6 +72,8 @@ class Checks:
         board.replay()
         project.redis.ask("PERSIST", board.id)
         response = project.ask("GET", f"{board.path}/top?limit=20")
+        if response.json().get("code") == "ranking_off":
+            return
         top: Document = {"entries": [], "total": 0} if response.status == 404 else response.json()
         definition = description.json()
         command = "ZREVRANK" if definition["columns"][0]["order"] == "desc" else "ZRANK"

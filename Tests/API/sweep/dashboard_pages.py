@@ -81,6 +81,7 @@ class DashboardPages:
         self.crawl([link(f"{self.home}/leaderboards/ghosts/attachment?user=ghost")])
         self.project.require("DELETE", "/v1/leaderboards/ghosts")
         self.sweep_runs()
+        self.sweep_adjustments()
         held = self.held_result()
         forms = self.crawl([held, *pages, link("/service"), link("/p"), link(f"{self.home}/plan/current")])
         # Pages offer these only after deliveries have failed, or on a node of a cluster.
@@ -119,6 +120,14 @@ class DashboardPages:
             self.crawl([link(f"{queue}/attachment?run={run}")])
             self.submit(Form("POST", queue, {"do": action, "run": run, "reason": "Spliced", "place": "state=review"}))
         self.project.require("DELETE", "/v1/leaderboards/moderated")
+
+    def sweep_adjustments(self) -> None:
+        """They need standings, and a player with a score."""
+        self.project.require("POST", "/v1/leaderboards", {"id": "rally", "dimensions": [{"name": "track", "of": "run"}], "standings": {}})
+        self.project.require("POST", "/v1/scores/update", {"leaderboard": "rally", "user": PLAYER, "score": 1, "dimensions": {"track": "a"}})
+        bonus = {"do": "add", "user": PLAYER, "points": "1.5", "reason": "Pole", "at": ""}
+        self.submit(Form("POST", f"{self.home}/leaderboards/rally/adjustments", bonus))
+        self.project.require("DELETE", "/v1/leaderboards/rally")
 
     def sweep_tenant(self) -> None:
         """Visits only the project's own tenant, and undoes a suspension before the next form."""

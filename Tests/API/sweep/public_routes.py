@@ -24,7 +24,7 @@ SCOPES = {
     "write": {"submitScores", "submitAtomically", "uploadScores", "getReceipt", "joinTournament", "claimReward", "joinGroup", "leaveGroup",
               "claimPrizes", "setName", "startRun"},
     "admin": {"listHidden", "listHiddenEverywhere", "getRules", "listReviews", "listReplays", "getReplay", "getResult", "listScores",
-              "listErasedPlaces",
+              "listErasedPlaces", "listAdjustments",
               "listStrikes", "exportUser", "listDeletedLeaderboards", "listAdoptions", "listDevices", "listDeviceKeys",
               "listBlocks", "listSourceGuests"}}
 # A key for some leaderboards gets a filtered response from the first group, and is refused by the second.
@@ -175,6 +175,15 @@ class PublicRoutes:
             case "setLevel" | "unsetLevel" | "clearLevel":
                 known["level"] = "alps"
                 self.project.ask("PUT", f"{board.path}/levels/alps", {"title": "Alps"})
+            case "undoLevelClear":
+                known["level"] = "alps"
+                self.project.ask("POST", "/v1/scores/update", score | {"dimensions": {"track": "alps"}})
+                self.project.ask("POST", f"{board.path}/levels/alps/clear")
+            case "addAdjustment" | "removeAdjustment":
+                bonus = {"user": PLAYER, "points": 1.5, "reason": "Pole"}
+                self.project.ask("PATCH", board.path, {"standings": {"points": [3, 1]}})
+                self.project.ask("POST", "/v1/scores/update", score | {"dimensions": {"track": "alps"}})
+                known |= bonus | {"adjustment": self.project.ask("POST", f"{board.path}/adjustments", bonus).json().get("id", "none")}
             case "clearLeaderboard":
                 self.project.ask("POST", f"{board.path}/purge")
             case "undoClear":

@@ -77,4 +77,7 @@ class RankingsOff(BoardTest):
             page = visitor.get(f"/p/play{path}")
             self.assertEqual(page.status, 200, path)
             self.assertNotRegex(page.text, "(?i)any track|>all time<", path)
-        self.assertIn("Overall standings", visitor.get("/p/play/player?user=bob").text)
+        self.start("other", BOTH)
+        page = visitor.get("/p/play/player?user=bob").text
+        for board in ("shown", "other"):
+            self.assertRegex(page, f"leaderboards/{board}[^>]*><bdi>Overall standings")

@@ -7,12 +7,13 @@ import ShardModel
 
 /// Shows a player's rank on each leaderboard and track.
 extension PlayerPage {
-    private static let trackCountMax = 50
+    static let trackCountMax = 50
 
     /// The longest-lasting ranks in the overall standings, on the levels of the listed scores, and on the leaderboard's first levels.
     /// A ranking that is unavailable is left out.
     static func trackStandings(
-        _ context: RequestContext, of user: [UInt8], on board: LeaderboardDescription?, _ list: ScoreList?
+        _ context: RequestContext, of user: [UInt8], on board: LeaderboardDescription?, _ list: ScoreList?,
+        countMax: Int = trackCountMax
     ) async -> [Standing] {
         guard let board, !board.definition.runDimensions.isEmpty else { return [] }
         var rankings = (list?.scores ?? []).flatMap { $0.score.runDimensions ?? [] }
@@ -25,7 +26,7 @@ extension PlayerPage {
             }
         }
         var seen: Set<BoardSelector> = []
-        rankings = rankings.filter { seen.insert($0).inserted }.prefix(trackCountMax).sorted {
+        rankings = rankings.filter { seen.insert($0).inserted }.prefix(countMax).sorted {
             $0.levelChoice < $1.levelChoice
         }
         if board.definition.contest.standings != nil { rankings.insert(BoardSelector().standings, at: 0) }
@@ -45,9 +46,24 @@ extension PlayerPage {
         return found.compactMap(\.self)
     }
 
+    /// One rank on each other leaderboard that would have no row, because its mix of levels is off.
+    static func standInRanks(
+        _ context: RequestContext, of user: [UInt8], among standings: [Standing],
+        besides listed: LeaderboardDescription?
+    ) async -> [Standing] {
+        var seen = Set([listed?.key].compactMap(\.self))
+        let boards = standings.map(\.board).filter {
+            $0.definition.contest.rankingsOff.contains(.scores) && seen.insert($0.key).inserted
+        }
+        let found: [Standing?] = await boards.concurrentMap {
+            await trackStandings(context, of: user, on: $0, nil, countMax: 1).first
+        }
+        return found.compactMap(\.self)
+    }
+
     /// The title of a level on the leaderboard whose scores are listed, or else its value.
     func label(of level: FeedEvent.Dimension) -> String {
-        let tracks = trackStandings.compactMap(\.track)
+        let tracks = trackStandings.filter { $0.board.key == trackStandings.first?.board.key }.compactMap(\.track)
         return tracks.first { $0.ranking.dimension == level.name && $0.ranking.value == level.value }?.label
             ?? level.value
     }
@@ -70,8 +86,10 @@ extension PlayerPage {
                     $0.board.key == own.board.key && $0.season != nil && $0.entry.score == own.entry.score
                 }
         }
-        if let last = shown.lastIndex(where: { $0.board.key == trackStandings.first?.board.key }) {
-            shown.insert(contentsOf: trackStandings, at: last + 1)
+        for track in trackStandings {
+            if let last = shown.lastIndex(where: { $0.board.key == track.board.key }) {
+                shown.insert(track, at: last + 1)
+            }
         }
         shown.removeAll(where: \.isOff)
         let rows: [HTML] = shown.map { standing in

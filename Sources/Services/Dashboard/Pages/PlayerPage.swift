@@ -91,7 +91,8 @@ struct PlayerPage: DashboardPage {
         let isBanned = try await context.service.isBanned(bytes, in: context.project.id.text)
         let hiddenOn = try await leaderboards(context, hiding: bytes, among: standings)
         let withLevels = scoreList?.description ?? standings.map(\.board).first { !$0.definition.runDimensions.isEmpty }
-        let tracks = await trackStandings(context, of: bytes, on: withLevels, scoreList)
+        var tracks = await trackStandings(context, of: bytes, on: withLevels, scoreList)
+        tracks += await standInRanks(context, of: bytes, among: standings, besides: withLevels)
         return Self(
             state: context.state, name: name, events: events, boards: boards, isPartial: isPartial,
             standings: standings, trackStandings: tracks, isBanned: isBanned, hiddenOn: hiddenOn,

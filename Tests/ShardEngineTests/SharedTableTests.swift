@@ -19,7 +19,8 @@ struct SharedTableTests {
 
     private func upload(_ name: String, in project: String) throws -> Refusal? {
         let batch = SubmissionBatch([Entrant(user: "ann", score: [.integer(1)], line: 1)])
-        let prepared = harness.shard.uploads.prepare(batch, at: [0], upload: name, project: project)
+        let shard = try harness.loading { $0.missing(for: batch, at: [0], project: project) }.shard
+        let prepared = shard.uploads.prepare(batch, at: [0], upload: name, project: project)
         defer { harness.commit() }
         return try harness.submit(prepared, project: project, upload: name)[0].refusal
     }

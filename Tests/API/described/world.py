@@ -41,7 +41,7 @@ WORDS: dict[str, list[Any]] = {
     "window": ["weekly", "weekly", "days", "all_time"], "season": ["2026-W47", "2026-W48", "current", "previous"],
     "name": ["clan", "weekly", "car"], "names": ["tin", "gold", "iron", "lead"], "league": ["tin"], "match": ["clan", "owls"],
     "dimension": ["clan", "car"], "dimensions": ["clan", "car"], "by": ["clan", "car"], "group": ["owls", "bats"],
-    "level": ["red"], "rankings_off": ["all-time"], "main_ranking": ["scores", "clans", "standings", "cohort", "car:red"],
+    "level": ["red", "blue"], "rankings_off": ["all-time"], "main_ranking": ["scores", "clans", "standings", "cohort", "car:red"],
     "ranking": ["main", "scores", "clans", "standings", "cohort", "car:red", "clans.clan", "clan:owls", "cohort:1"],
     "dimension:value": ["clan:owls", "cohort:1", "car:red"], "build": ["1.0", "0.9"], "refused": ["0.9"], "attachment": ["YQ==", ""],
     "date-time": ["2026-11-25T12:00:00Z", "2026-11-18T12:00:00Z", "2026-11-20T01:00:00+01:00", "2026-12-30T00:00:00Z"],
@@ -89,6 +89,8 @@ class World:
             request.target = request.target.replace("/ann/", f"/{self.guest['user']}/")
         elif name in ("startRun", "listRuns", "getRun", "getRunAttachment", "decideRun"):
             request.target = request.target.replace("/cup/", "/proofs/")
+        elif name in ("addAdjustment", "removeAdjustment", "undoLevelClear"):
+            request.target = request.target.replace("/cup/", "/laps/")
         elif name in ("listDevices", "signOutDevice"):
             request.target = request.target.replace("/ann/", f"/{LOST_GUEST}/")
 
@@ -118,6 +120,10 @@ class World:
             self.stage.assertEqual([replies.readline()[:1] for _ in range(2)], [b"+", b":"])
         self.change("PUT", "/v1/leaderboards/laps/levels/red", {"title": "Red"})
         self.change("POST", "/v1/scores/update", {"leaderboard": "laps", "user": "ann", "score": 1, "dimensions": {"car": "red"}})
+        self.change("POST", "/v1/scores/update", {"leaderboard": "laps", "user": "ann", "score": 1, "dimensions": {"car": "blue"}})
+        self.change("POST", "/v1/leaderboards/laps/levels/blue/clear")
+        bonus = {"user": "ann", "points": 1.5, "reason": "Pole"}
+        self.words["adjustment"] = [self.change("POST", "/v1/leaderboards/laps/adjustments", bonus)["id"]]
         for board in ("race", "laps"):
             self.change("POST", "/v1/scores/update", {"leaderboard": board, "user": "bob", "score": 26, "attachment": "YQ=="})
         for old in self.stage.ask("GET", "/v1/players/ann/circles")["circles"]:

@@ -49,7 +49,7 @@ SAME_AS = {
     "do=remove": "admin removeMember", r"POST /p/\*/leaderboards/\*/runs|do=(accept|reject)": "decideRun",
     r"POST /p/\*/leaderboards/\*/clear|do=clear": "clearLeaderboard", "do=undo-clear": "undoClear", "do=purge-copy": "purgeLeaderboard",
     "do=show": "showUser", "do=unblock": "unblockUser", "do=source": "moderateSource", "do=sign-out": "signOutDevice",
-    r"POST /p/\*/leaderboards/\*/level": "setLevel", "do=reset-profile": "setName",
+    r"POST /p/\*/leaderboards/\*/level": "setLevel", r"POST /p/\*/leaderboards/\*/adjustments": "addAdjustment", "do=reset-profile": "setName",
     "do=transfer-code": "createTransferCode", "do=retire": "retireDeviceKeys", "do=revoke": "admin revokeKey",
     "do=(add-login|remove-login|remove-origin|unpublish|share|allow)": "admin changeSettings", "do=withdraw": "admin revokeInvitation",
     "do=(resume|skip)": "admin resumeEndpoint", "do=retry": "admin retryDelivery", "do=retry-failed": "admin replayEvents",

@@ -33,6 +33,7 @@ BEFORE = {name: steps.split() for names, steps in {
     "purgeLeaderboard": "createLeaderboard submitScores deleteLeaderboard",
     "undeleteLeaderboard": "deleteLeaderboard",
     "clearLeaderboard": "submitScores", "undoClear": "clearLeaderboard", "unsetLevel clearLevel": "setLevel",
+    "undoLevelClear": "submitScores clearLevel", "addAdjustment": "submitScores", "removeAdjustment": "submitScores addAdjustment",
     "removeEntry eraseUser endSeason strikeScore decideReview markInboxRead": "submitScores",
     "restoreScore": "submitScores strikeScore",
     "claimPrizes claimReward confirmResult": "submitScores endSeason",
@@ -52,7 +53,7 @@ FIRST = {"getReceipt": ["submitScores"], "getAttachment": ["submitScores"], "get
 # The parameter that names an operation's result.
 RESULTS = {"createKey": "key", "rotateKey": "key", "addMember": "member", "inviteMember": "invitation", "createToken": "token",
            "rotateToken": "token", "createProject": "project", "createEndpoint": "endpoint", "createCircle": "circle",
-           "startReplay": "replay"}
+           "startReplay": "replay", "addAdjustment": "adjustment"}
 # Scores are tried with each of these in turn, so that one's charge doesn't pay for another.
 SCORE_FIELDS = {"submitScores": ["", "clan", "track", "metadata", "attachment", "build", "key"], "submitAtomically": ["key"],
                 "uploadScores": ["key"], "removeEntry": ["clan", "track", "attachment"], "eraseUser": ["track"],
@@ -140,7 +141,7 @@ class Repetition:
             self.board = fresh()
         else:
             usual = "laps" if self.field == "track" or "Level" in name else "plain" if "Replay" in name or self.field else "contest"
-            special = {"decideReview": "watched", "confirmResult": "held"}
+            special = {"decideReview": "watched", "confirmResult": "held", "addAdjustment": "cup", "removeAdjustment": "cup"}
             self.board = tenant.board("verified" if "Run" in name else special.get(name, usual))
             if self.field == "clan":
                 # A small leaderboard is folded when idle, which would hide the memory of its rankings.
@@ -173,11 +174,15 @@ class Repetition:
                                     "metadata": {"metadata": {"note": fresh(600)}}, "attachment": {"attachment": fresh(600)},
                                     "build": {"build": fresh()}}
                 score = {"leaderboard": self.board, "user": self.user, "score": next(SERIALS)} | fields.get(self.field, {})
+                if self.name == "undoLevelClear":
+                    score["dimensions"] = {"track": self.key}
                 known["updates"] = [score]
                 extra = ({} if operation.name == "submitAtomically" else {BODY: score}) | (
                     {"Idempotency-Key": self.key} if self.field == "key" else {})
-            case "setLevel" | "unsetLevel" | "clearLevel":
+            case "setLevel" | "unsetLevel" | "clearLevel" | "undoLevelClear":
                 known["level"] = self.key
+            case "addAdjustment":
+                known |= {"points": 1, "reason": fresh(150)}
             case "listRuns" | "getRun" | "getRunAttachment":
                 known["run"] = tenant.once(("run", self.user), partial(play, self.board, tenant, self.user))
             case "decideRun":

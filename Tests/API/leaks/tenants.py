@@ -21,6 +21,7 @@ CHANCE = random.Random(1)
 BOARDS: dict[str, Document] = {
     "contest": CONTEST | {"tournament": {"attempts": 100_000}}, "plain": DEFINITION | SUM, "watched": SUM,
     "held": CONTEST | {"hold_claims": "confirmation"}, "laps": DEFINITION | SUM | {"dimensions": [{"name": "track", "of": "run"}]},
+    "cup": DEFINITION | {"dimensions": [{"name": "track", "of": "run"}], "standings": {"by": "sum"}},
     "ticketed": {"runs": {"ticket_seconds": DAY}},
     **{name: {"runs": {"verify": {"by": "server", "top": top, "wait_seconds": seconds}}}
        for name, top, seconds in [("verified", "all", 30 * DAY), ("hasty", "all", 60), ("led", 1, DAY)]}}
@@ -72,7 +73,7 @@ class Tenant(Project):
             self.require("POST", "/v1/leaderboards", {"id": name, **BOARDS[name]})
             if name == "watched":
                 self.require("PUT", "/v1/leaderboards/watched/rules", {"rules": [{"rule": "beyond", "score": 10}]})
-            dimensions = {"track": "coast"} if name == "laps" else {"clan": "owls"} if "dimensions" in BOARDS[name] else {}
+            dimensions = {"track": "coast"} if name in ("laps", "cup") else {"clan": "owls"} if "dimensions" in BOARDS[name] else {}
             score = 10**9 if name == "led" else 30
             self.require("POST", "/v1/scores/update", {"leaderboard": name, "user": PLAYER, "score": score, "dimensions": dimensions})
 

@@ -179,8 +179,10 @@ extension TestProject {
                 try shard.reranking.fillDraft(of: board, wanted, with: history, isComplete: true, into: &record)
             }
         }
+        let conflict = try shard(of: board).reranking.draftStatus(id, of: board, now: now)?.conflict
+        #expect(conflict?.contains("has ended, and keeps its rules") != false)
         try step { try $0.reranking.setDraftAdopted(true, of: board, into: &$1) }
-        #expect(try shard(of: board).describe(board, now: now).definition.tie == rules.tie)
+        #expect((try shard(of: board).describe(board, now: now).definition.tie == rules.tie) == (conflict == nil))
     }
 
     /// The history keeps the player's scores, as a database that lags would.

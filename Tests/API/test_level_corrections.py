@@ -109,6 +109,8 @@ class Corrections(BoardTest):
         self.start("gone")
         self.enter("eve", "b", 50)
         self.do("POST /levels/b/clear")
+        exported = self.node.ask("GET", "/v1/users/eve/export")["leaderboards"][0]["entries"]
+        self.assertEqual([(entry["cleared"], entry["rank"], entry["score"]) for entry in exported], [(True, None, 50)] * 2)
         self.erase("eve")
         self.do("DELETE /entries/cid")
         self.do("POST /levels/b/undo-clear")

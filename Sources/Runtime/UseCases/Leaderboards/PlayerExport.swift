@@ -261,8 +261,13 @@ extension JSONWriter {
             member("dimension", dimension)
             member("value", row.board.value)
         }
-        if row.isDraft { member("replay", true) }
-        member("rank", row.entry.rank)
+        if row.isDraft { member(row.isCleared ? "cleared" : "replay", true) }
+        if row.isCleared {
+            name("rank")
+            null()
+        } else {
+            member("rank", row.entry.rank)
+        }
         score(row.entry.score)
         member("updated_at", row.entry.updatedAt)
         if let count = row.entry.attachmentByteCount { member("attachment_bytes", count) }
@@ -289,4 +294,9 @@ extension JSONWriter {
             }
         }
     }
+}
+
+extension PlayerData.Row {
+    /// Such an entry is only kept for the undo of a level's clear, so it has no rank.
+    fileprivate var isCleared: Bool { entry.rank.number == 0 }
 }

@@ -546,7 +546,7 @@ paths:
       operationId: removeEntry
       summary: Remove a user from all rankings of a leaderboard, or from one level.
       parameters:
-        - {name: ranking, in: query, description: "A level such as `track:alps`. Only the player's entries on it are removed, and the other rankings are derived again.", schema: {type: string}}
+        - $ref: "#/components/parameters/query_ranking-level"
         - $ref: "#/components/parameters/query_dimension"
         - {$ref: "#/components/parameters/query_force", description: "If true, it may change who wins the prizes of a season that has ended, instead of failing with `season_closed`."}
       responses:
@@ -1811,7 +1811,7 @@ paths:
       parameters:
         - $ref: "#/components/parameters/query_by-levels"
         - {$ref: "#/components/parameters/query_user", description: "Adds this player's entry on each level as `me`."}
-        - {name: rival, in: query, description: "Adds a second player's entry on each level as `rival`, with their name.", schema: {$ref: "#/components/schemas/User"}}
+        - $ref: "#/components/parameters/query_rival"
         - $ref: "#/components/parameters/query_window"
         - $ref: "#/components/parameters/query_season"
         - $ref: "#/components/parameters/query_prefix-levels"
@@ -1847,7 +1847,7 @@ paths:
       description: Requires the `admin` scope. Without `purge`, its scores stay.
       parameters:
         - $ref: "#/components/parameters/query_by-levels"
-        - {name: purge, in: query, description: "Also deletes its scores, even in closed seasons. This can't be undone.", schema: {type: boolean, default: false}}
+        - $ref: "#/components/parameters/query_purge"
         - {$ref: "#/components/parameters/query_force", description: "If true, it may change who wins the prizes of a season that has ended, instead of failing with `season_closed`."}
       responses:
         "202": {description: "The purge continues in the background.", content: {application/json: {schema: {$ref: "#/components/schemas/ChangedLevel"}}}}
@@ -2099,6 +2099,9 @@ components:
     query_extra: {name: extra, in: query, required: true, description: The number of attempts in addition to the standard allowance. Replaces any previous value., schema: {type: integer, minimum: 0, maximum: 1000000}}
     query_by: {name: by, in: query, description: The dimension to group by. Defaults to the first in the definition's `groups`., schema: {type: string}}
     level: {name: level, in: path, required: true, description: A value of the run dimension., schema: {type: string, minLength: 1, maxLength: 64}}
+    query_rival: {name: rival, in: query, description: "Adds a second player's entry on each level as `rival`, with their name.", schema: {$ref: "#/components/schemas/User"}}
+    query_purge: {name: purge, in: query, description: "Also deletes its scores, even in closed seasons. This can't be undone.", schema: {type: boolean, default: false}}
+    query_ranking-level: {name: ranking, in: query, description: "A level such as `track:alps`. Only the player's entries on it are removed, and the other rankings are derived again.", schema: {type: string}}
     query_by-levels: {name: by, in: query, description: The run dimension. Defaults to the first., schema: {type: string}}
     query_prefix-levels: {name: prefix, in: query, description: Lists only levels whose values begin with this., schema: {type: string}}
     query_group: {name: group, in: query, required: true, description: The group name., schema: {type: string, minLength: 1, maxLength: 64}}
@@ -3255,7 +3258,8 @@ components:
             dimension: {type: string, description: The run dimension that this ranking is for.}
             value: {type: string, description: That dimension's value.}
             replay: {type: boolean, description: Indicates an entry in a replay's inactive ranking.}
-            rank: {type: integer, minimum: 1}
+            cleared: {type: boolean, description: "Indicates an entry that a level's clear has removed, and that an undo would bring back."}
+            rank: {type: [integer, "null"], minimum: 1, description: Null for a cleared entry.}
             dimensions: {type: object, additionalProperties: {type: string}}
     ExportedSeat:
       type: object

@@ -67,7 +67,8 @@ import Testing
         }
         let schema = try JSONDecoder().decode(Schema.self, from: Data(try document("leaderboards.schema.json").utf8))
         for (name, inFile, others) in [
-            ("Column", "column", []), ("Window", "window", []), ("Definition", "leaderboard", ["id", "rules"]),
+            ("Column", "column", []), ("Window", "window", []),
+            ("Definition", "leaderboard", ["id", "rules", "levels"]),
         ] {
             let found = Set(try #require(schema.definitions[inFile]?.properties).keys)
             #expect(try found == members(of: name).union(others), "\(name)")

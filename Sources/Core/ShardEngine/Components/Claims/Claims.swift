@@ -32,6 +32,17 @@ extension Leaderboard {
         hasNotes && members.notes.contains(prefix: slot.note.claimPrefixes[0])
     }
 
+    /// Visits a season's claims while `body` returns true. `start` is the `place` of an earlier visit, or empty.
+    func forEachClaim(
+        in slot: SeasonSlot, from start: [UInt8], _ body: (_ place: [UInt8], _ user: [UInt8], RewardScope) -> Bool
+    ) {
+        let prefix = slot.note.claimPrefixes[0]
+        members.notes.forEach(from: prefix + start) { key, _ in
+            guard key.starts(with: prefix), let user = Note.player(inKey: key).map({ Array($0) }) else { return false }
+            return body(Array(key.dropFirst(prefix.count)), user, slot.note.scope(inKey: key, of: user))
+        }
+    }
+
     /// Of all claims and upgrades of a season. 0 if there are none.
     func claimsChecksum(of slot: SeasonSlot) -> UInt64 {
         var sum: UInt64 = 0

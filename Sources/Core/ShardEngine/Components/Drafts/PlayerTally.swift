@@ -160,13 +160,6 @@ extension Scoring {
     }
 }
 
-extension Leaderboard {
-    func wasSealed(_ name: SeasonName, at time: Timestamp) -> Bool {
-        guard let slot = index(ofSeason: name.id, window: name.window).map({ seasons[$0] }) else { return false }
-        return slot.isClosed && closing(of: slot) <= time
-    }
-}
-
 extension ReplayedEvent {
     fileprivate func counts(after cutoff: Timestamp?, by scoring: Scoring) -> Bool {
         cutoff.map { arrivedAt > $0 } ?? true && !scoring.excludes(self)

@@ -103,6 +103,13 @@ extension Leaderboard {
 
     var hasLevelRemovals: Bool { form.hasLevels && hasNotes && members.notes.contains(prefix: Note.levelRemovals) }
 
+    func hasClearedLevel(since time: Timestamp) -> Bool {
+        hasManagedLevels
+            && members.notes.values(withPrefix: Note.levels).contains { bytes in
+                (Note.value(validated: bytes) as StoredLevel).clears.contains { $0.arrivedBy >= time }
+            }
+    }
+
     /// The clears of all levels, and the removals of one player from them.
     func clears(affecting user: [UInt8]) -> [StoredLevel.Clear] {
         members.notes.values(withPrefix: Note.levels).flatMap { (Note.value(validated: $0) as StoredLevel).clears }

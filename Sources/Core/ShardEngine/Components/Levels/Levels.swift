@@ -31,8 +31,12 @@ package struct Levels {
     }
 
     /// Throws unless the levels of a run take it. Precondition: its time is still the one that the sender gave.
+    ///
+    /// - Parameter stillCounts: whether a retired level takes the run all the same
     @inline(never)
-    func admit(_ operation: SubmissionOperation, to whole: Leaderboard, at time: Timestamp) throws(Refusal) {
+    func admit(
+        _ operation: SubmissionOperation, to whole: Leaderboard, at time: Timestamp, stillCounts: (LevelID) -> Bool
+    ) throws(Refusal) {
         let isDespiteClear = !operation.terms.isEmpty && SubmissionTerms(checked: operation.terms).isDespiteClear
         if isDespiteClear, !shard.mayWrite(revision: 4) { throw .objection(.olderNodes) }
         guard whole.hasManagedLevels else { return }
@@ -46,7 +50,7 @@ package struct Levels {
         for id in ids {
             guard let level = whole.storedLevel(id) else { continue }
             if let settings = level.settings {
-                if settings.isRetired, !whole.stillCounts(id, at: operation.at) { throw .objection(.levelRetired) }
+                if settings.isRetired, !stillCounts(id) { throw .objection(.levelRetired) }
                 guard settings.allows(operation.score[0], in: whole.form.definition.columns[0]) else {
                     throw .score(.bounds(column: 0))
                 }
@@ -170,14 +174,4 @@ extension Levels: ShardComponent {
 
 extension Shard {
     package var levels: Levels { Levels(shard: self) }
-}
-
-extension Leaderboard {
-    /// Whether a time is in a season that had ended, but hasn't closed, when a level was retired.
-    fileprivate func stillCounts(_ level: LevelID, at instant: Timestamp) -> Bool {
-        slots(at: instant).contains { slot in
-            !slot.isClosed && !slot.isDraft
-                && formerTerms(of: slot.season, window: slot.window)?.isRetired(level, in: self) == false
-        }
-    }
 }

@@ -99,12 +99,9 @@ extension Results {
     private func claims(of slot: Leaderboard.SeasonSlot, in whole: Leaderboard, from start: [UInt8])
         -> (found: [(key: [UInt8], user: [UInt8], scope: RewardScope)], next: [UInt8]?)
     {
-        let prefix = slot.note.claimPrefixes[0]
         var found: [(key: [UInt8], user: [UInt8], scope: RewardScope)] = []
         var (scopes, next) = (Set<RewardScope>(), [UInt8]?.none)
-        whole.members.notes.forEach(from: prefix + start) { key, _ in
-            guard key.starts(with: prefix), let user = Note.player(inKey: key).map({ Array($0) }) else { return false }
-            let (rest, scope) = (Array(key.dropFirst(prefix.count)), slot.note.scope(inKey: key, of: user))
+        whole.forEachClaim(in: slot, from: start) { rest, user, scope in
             scopes.insert(scope)
             if found.count == Self.missCountMax / 4 || scopes.count > Self.rankingCountMax {
                 next = rest

@@ -64,3 +64,13 @@ extension Contest {
         min(season.end ?? .never, earlyClosing(of: season, window: window) ?? .never)
     }
 }
+
+extension Leaderboard {
+    /// Whether a time is in a season that had ended, but hasn't closed, when a level was retired.
+    func stillCounts(_ level: LevelID, at instant: Timestamp) -> Bool {
+        slots(at: instant).contains { slot in
+            !slot.isClosed && !slot.isDraft
+                && formerTerms(of: slot.season, window: slot.window)?.isRetired(level, in: self) == false
+        }
+    }
+}

@@ -47,7 +47,7 @@ struct UploadLosses {
                 if batch.submissions[index].line <= progress.line { return true }
                 continue
             }
-            if target.isReplaced || Self.hasClearedLevel(whole, since: progress.time) { return true }
+            if target.isReplaced || whole.hasClearedLevel(since: progress.time) { return true }
         }
         return false
     }
@@ -92,13 +92,6 @@ struct UploadLosses {
         }
         targets[id(of: index)] = target
         return target
-    }
-
-    private static func hasClearedLevel(_ whole: Leaderboard, since time: Timestamp) -> Bool {
-        guard whole.hasManagedLevels else { return false }
-        return whole.members.notes.values(withPrefix: Note.levels).contains { bytes in
-            (Note.value(validated: bytes) as StoredLevel).clears.contains { $0.arrivedBy >= time }
-        }
     }
 
     private func lastClear(ofLevelsOf index: Int, in whole: Leaderboard) -> Timestamp? {

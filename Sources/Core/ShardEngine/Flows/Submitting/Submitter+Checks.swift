@@ -15,7 +15,9 @@ extension Submitter {
         try leaderboard.check(attributes: operation.attributes, allowingUnlisted: !passage.isChecked)
         guard leaderboard.form.hasLevels, passage.isChecked else { return }
         if origin.offlineSecondsMax != nil { try leaderboard.checkLevelsForPlayers(operation.attributes) }
-        try shard.levels.admit(operation, to: leaderboard, at: record.time)
+        try shard.levels.admit(operation, to: leaderboard, at: record.time) { [at = operation.at] in
+            leaderboard.stillCounts($0, at: at)
+        }
         shard.dimensionValues.makeRoom(for: operation.attributes, in: leaderboard, into: &record)
     }
 

@@ -114,7 +114,9 @@ extension Verifying {
         if whole.isStruck(operation) { throw .objection(.scoreStruck) }
         try whole.checkTerms(of: operation)
         guard whole.form.hasLevels else { return }
-        try shard.levels.admit(operation, to: whole, at: record.time)
+        try shard.levels.admit(operation, to: whole, at: record.time) { [at = operation.at] in
+            whole.stillCounts($0, at: at)
+        }
         shard.dimensionValues.makeRoom(for: operation.attributes, in: whole, into: &record)
         try shard.requireLevels(for: operation, of: whole)
     }

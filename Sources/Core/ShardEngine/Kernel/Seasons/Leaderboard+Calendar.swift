@@ -62,3 +62,10 @@ extension WindowDefinition {
 
     func isFinal(_ season: Season, at now: Timestamp) -> Bool { closing(of: season) ?? .never <= now }
 }
+
+extension Leaderboard {
+    func wasSealed(_ name: SeasonName, at time: Timestamp) -> Bool {
+        guard let slot = index(ofSeason: name.id, window: name.window).map({ seasons[$0] }) else { return false }
+        return slot.isClosed && closing(of: slot) <= time
+    }
+}

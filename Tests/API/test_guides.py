@@ -83,4 +83,4 @@ class Guides(NodeTest):
         self.follow("clans", 6)
 
     def test_standings(self) -> None:
-        self.follow("standings", 3)
+        self.follow("standings", 5)

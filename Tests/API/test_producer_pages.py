@@ -105,7 +105,7 @@ class ProducerPages(Stage):
         self.assertTrue(rows.filter(has_text="878").count())
         expect(rows).to_contain_text([f"{track}{time}" for track, time in laps[:2:-1]])
         expect(page.locator("tr, li").filter(has_text="880")).to_have_count(1)
-        expect(page.locator("tr:has(.nested) :is(bdi, .score)")).to_have_text(["<i>Alps", "929", "Harbour", "878"])
+        expect(page.locator("tr:has(.nested) :is(th > a > bdi, .score)")).to_have_text(["<i>Alps", "929", "Harbour", "878"])
         for look in each_look(page):
             self.assertEqual(flaws(page), [], look)
         page.get_by_text("Earlier scores").click()

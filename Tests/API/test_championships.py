@@ -94,6 +94,12 @@ class Championships(BoardTest):
         self.node.catch_up()
         self.assertNotIn("/eve", str(self.node.administer("GET", "/audit?limit=20", None)))
 
+    def test_a_games_export_has_adjustments(self):
+        self.start("leaving", {"points": [9, 6, 4]})
+        self.adjust("dan", 2)
+        records = [each for each in self.node.administer("GET", "/projects/play/export", None) if each.get("leaderboard") == "leaving"]
+        self.assertEqual([(each["user"], each["adjustments"][0]["points"]) for each in records if "adjustments" in each], [("dan", 2)])
+
     def test_the_dashboard_adds_and_removes_points(self):
         self.start("shown", {"points": [9, 6, 4], "best": 2, "levels": [{"value": "spa", "weight": 0.5}]})
         visitor, page = Visitor(self.node.laureld.port("admin")), "/p/play/leaderboards/shown"

@@ -17,8 +17,8 @@ class LevelSelect(LevelTest):
         self.node.administer("PATCH", "/projects/play/settings", {"player_tokens": SIGNING_KEYS})
         public, ann, eve = self.node.make_key("play", "publishable"), token("ann", project="play"), token("eve", project="play")
         self.start("invented", standings={"by": "sum"}, rewards=[{"name": "gold", "rank": 1, "dimension": "track"}])
-        real = ["alps", "ice", "oval"]
-        every = [*(f"{number:02}" for number in range(40)), *real, "zzz"]
+        real = ["ice", "alps", "oval"]
+        every = ["ice", *(f"{number:02}" for number in range(40)), "alps", "oval", "zzz"]
         self.do("PUT /levels/ice", {})
         self.laps(("ann", "alps", 5), ("ann", "oval", 5), *[("eve", level, 1) for level in every])
         self.next_day()

@@ -20,7 +20,7 @@ from waiting import PATIENCE, eventually
 EXPORT = "/admin/v1/projects/game/export"
 # Each component of a shard, and each table with a project's rows, has record types or a reason to have none.
 EXPORTED = {
-    "RedisValues": "redis", "Adoptions": "adoption set_ban", "Bans": "ban", "Tournaments Strikes": "player", "Groups": "group",
+    "RedisValues": "redis", "Adoptions": "adoption set_ban", "Bans": "ban", "Tournaments Strikes Adjustments": "player", "Groups": "group",
     "Results Claims KeptPlaces Terms": "result place", "Reviews history_reviews": "review",
     "Attachments Drafts DimensionValues LargeSnapshots OverallStandings": "entry",
     "Profiles": "profile", "PlayerAccounts": "link block", "Trash history_rules": "leaderboard", "api_keys": "key",
@@ -31,6 +31,7 @@ EXPORTED = {
 OMITTED = {
     "CrossShardTransactions AtomicSubmissions IdempotencyKeys Uploads Exports history_replays": "Requests in progress, and their retries.",
     "Tombstones ErasureLog ErasureFences history_erasures": "Markers of data that is gone.",
+    "ClearedEntries": "Entries that a clear has removed. Their scores are among the events.",
     "RunTickets": "Signing secrets, and markers of used tickets.",
     "Inboxes": "Marks of what each player has read, and of former records.",
     "history_backlogs history_backlog_notes history_delivered": "The progress of the feed and of webhooks.",

@@ -17,7 +17,10 @@ struct DefinitionEditorTests {
         let fields = DefinitionFields(form: binder, exists: false, now: Timestamp(seconds: 0), timeZone: "UTC")
         let page = binder.capture { fields.bind(&id, &definition, &safeguards) }.text
         let members = field.properties.compactMap(\.member).map { "\(field.rawValue)-\($0)" }
-        for name in field == .builds ? ["build_required"] : members.isEmpty ? [field.rawValue] : members {
+        let named: [DefinitionField: [String]] = [
+            .builds: ["build_required"], .rankingsOff: ["mix_off", "all_time_off"],
+        ]
+        for name in named[field] ?? (members.isEmpty ? [field.rawValue] : members) {
             #expect(page.contains("name=\"\(name)\""), "\(name)")
         }
     }

@@ -124,7 +124,8 @@ class DashboardPages:
     def sweep_adjustments(self) -> None:
         """They need standings, and a player with a score."""
         self.project.require("POST", "/v1/leaderboards", {"id": "rally", "dimensions": [{"name": "track", "of": "run"}], "standings": {}})
-        self.project.require("POST", "/v1/scores/update", {"leaderboard": "rally", "user": PLAYER, "score": 1, "dimensions": {"track": "a"}})
+        score = {"leaderboard": "rally", "user": PLAYER, "score": 1, "dimensions": {"track": "a"}}
+        self.project.require("POST", "/v1/scores/update", score)
         bonus = {"do": "add", "user": PLAYER, "points": "1.5", "reason": "Pole", "at": ""}
         self.submit(Form("POST", f"{self.home}/leaderboards/rally/adjustments", bonus))
         self.project.require("DELETE", "/v1/leaderboards/rally")

@@ -1,6 +1,6 @@
 /*! Apache-2.0 */
 // The core client: scores, rankings, live boards and the queue. game.js extends it, with the exports that laurel.d.ts omits.
-// Packages and nodes ship all modules without their comment lines.
+// Packages and nodes ship the client's modules without their comment lines.
 
 /** @typedef {import('./laurel.js').Query} Query */
 /** @typedef {import('./laurel.js').LiveQuery} LiveQuery */

@@ -17,14 +17,15 @@ from ._store import DirectoryStore, Store
 from ._strikes import EntryChange, RecordedScore, ScorePage, StrikeOutcome
 from ._tokens import player_token
 from ._values import Entry, LevelPlace, Place, Ranks, Score, Update, WindowPlace
+from ._verifier import CheckResult, PendingRun, Verifier, verifier
 
 __all__ = [
-    "Adjustment", "AdjustmentPage", "AsyncLaurel", "AsyncLeaderboard", "AsyncPage", "AsyncQueue", "Bucket", "ClaimableReward",
-    "ClaimedPrizes", "Column", "Definition", "Device", "DirectoryStore", "Distance", "Entry", "EntryChange", "ErasedPlace", "ErasedPlaces",
-    "FieldError", "FriendCode", "Group", "Groups", "InboxPage", "Laurel", "LaurelError", "Leaderboard", "LevelPage", "LevelPlace",
-    "LevelScoring", "ListedLevel", "LostRank", "Mark", "Overtaking", "Page", "Place", "Placing", "Player", "PlayerCircle", "PlayerPage",
-    "Queue", "QueueOptions", "Queued", "Ranks", "RecordedRun", "RecordedScore", "RunPage", "RunState", "RunTicket", "RunVerdict", "Score",
-    "ScorePage", "ScorePlace", "ScoreRange", "Season", "SeasonResult", "SeasonWinners", "Seasons", "SourceGuest", "Standing",
-    "StandingsRule", "Store", "StrikeOutcome", "Tier", "Tiers", "Tournament", "TransferCode", "Update", "WindowPlace", "Winner", "Winners",
-    "player_token",
+    "Adjustment", "AdjustmentPage", "AsyncLaurel", "AsyncLeaderboard", "AsyncPage", "AsyncQueue", "Bucket", "CheckResult",
+    "ClaimableReward", "ClaimedPrizes", "Column", "Definition", "Device", "DirectoryStore", "Distance", "Entry", "EntryChange",
+    "ErasedPlace", "ErasedPlaces", "FieldError", "FriendCode", "Group", "Groups", "InboxPage", "Laurel", "LaurelError", "Leaderboard",
+    "LevelPage", "LevelPlace", "LevelScoring", "ListedLevel", "LostRank", "Mark", "Overtaking", "Page", "PendingRun", "Place", "Placing",
+    "Player", "PlayerCircle", "PlayerPage", "Queue", "QueueOptions", "Queued", "Ranks", "RecordedRun", "RecordedScore", "RunPage",
+    "RunState", "RunTicket", "RunVerdict", "Score", "ScorePage", "ScorePlace", "ScoreRange", "Season", "SeasonResult", "SeasonWinners",
+    "Seasons", "SourceGuest", "Standing", "StandingsRule", "Store", "StrikeOutcome", "Tier", "Tiers", "Tournament", "TransferCode",
+    "Update", "Verifier", "WindowPlace", "Winner", "Winners", "player_token", "verifier",
 ]

@@ -1,6 +1,8 @@
 // The rules of Glide. The browser and the verifier both run this file.
 // It uses only integers, and no clock or Math.random, so the same seed and inputs give the same score everywhere.
 
+// Change it whenever the rules change.
+export const BUILD = '1'
 export const TICKS_PER_SECOND = 60, TICKS_MAX = 60 * TICKS_PER_SECOND
 export const HEIGHT = 4000, LEAF_RADIUS = 110, HEDGE_RADIUS = 260
 const SPEED = 30, SPACING = 2700, BERRY_REACH = 260

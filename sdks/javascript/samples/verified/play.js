@@ -1,6 +1,6 @@
 // Gets a ticket, records the player's inputs, and submits them with the score.
 import { draw } from './draw.js'
-import { Glide, TICKS_PER_SECOND } from './glide.js'
+import { BUILD, Glide, TICKS_PER_SECOND } from './glide.js'
 import { port, project, publishableKey } from './settings.js'
 
 const url = `http://${location.hostname}:${port}`
@@ -21,7 +21,7 @@ async function play() {
   const game = new Glide(seed)
   const attachment = await record(game)
   const score = game.score + (element('cheat').checked ? 10_000 : 0)
-  return board.submit(laurel.user, score, { run: ticket, attachment })
+  return board.submit(laurel.user, score, { run: ticket, build: BUILD, attachment })
 }
 
 /** @param {Glide} game */

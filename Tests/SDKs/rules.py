@@ -71,6 +71,11 @@ class Rules(Results):
                              {"call": "flush", "handled": ["sent ann", "sent bob"]},
                              {"call": "rank", "user": "bob", "expect": {"attachment_bytes": None}}], "scores": {"ann": 1, "bob": 1}})
 
+    def test_starting_a_run_sends_the_build(self) -> None:
+        step = {"call": "start_run", "user": "ann", "faults": ["422:build_refused"], "expect": {"error": "build_refused"}}
+        self.play({"steps": [step | {"build": "1.0"}, step]})
+        self.assertEqual([json.loads(seen.body).get("build", "absent") for seen in self.proxy.seen], ["1.0", "absent"])
+
     def test_live_boards_beyond_twenty_are_polled(self) -> None:
         self.play({"steps": [*({"call": "live", "limit": limit} for limit in range(2, 22)),
                              {"call": "live", "limit": 1, "others": {"ann": 2, "bob": 1}, "hear": {"entries": ["1 ann 2"], "total": 2}},

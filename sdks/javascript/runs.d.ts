@@ -13,8 +13,8 @@ export class Laurel<Given extends Options = Options> extends Social {
 
 /** A player's token reads only that player's runs. A key needs the `admin` scope to read or decide them. */
 export interface Leaderboard extends social.Leaderboard {
-  /** To finish the run, submit its score with the ticket as `run`, and with the same `dimensions`. */
-  startRun(user: string, options?: Abortable & { dimensions?: Record<string, string> }): Promise<RunTicket>
+  /** To finish the run, submit its score with the ticket as `run`, and with the same `dimensions` and `build`. */
+  startRun(user: string, options?: Abortable & { dimensions?: Record<string, string>; build?: string }): Promise<RunTicket>
   /** Oldest first. By default those that wait for a verdict, or with `user` all of that player's. */
   runs(query?: RunQuery): Promise<Paged & { runs: RecordedRun[] }>
   run(id: string, options?: Abortable): Promise<RecordedRun>

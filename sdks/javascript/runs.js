@@ -50,8 +50,8 @@ class Leaderboard extends internals.Leaderboard {
   }
 
   /** @param {string} user @param {Fields} options */
-  async startRun(user, { dimensions, signal } = {}) {
-    return convert(await this.#call('', 'ticket', { signal }, { user, dimensions }))
+  async startRun(user, { dimensions, build, signal } = {}) {
+    return convert(await this.#call('', 'ticket', { signal }, { user, dimensions, build }))
   }
 
   /** @param {Fields} query */

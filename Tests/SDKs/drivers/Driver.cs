@@ -170,7 +170,7 @@ static class Driver
                 var winner = await board.ClaimAsync(user, ranking.Window, ranking.Season, details.Key);
                 return new Document { ["winner"] = Won(winner) };
             case "start_run":
-                var started = await board.StartRunAsync(user, details.Dimensions);
+                var started = await board.StartRunAsync(user, details.Dimensions, build: details.Build);
                 return new Document { ["ticket"] = started.Ticket, ["seed"] = started.Seed };
             case "runs":
                 var listed = await board.RunsAsync(user, step.At<string>("state"), limit, step.At<string>("cursor"));

@@ -276,7 +276,7 @@ struct Driver {
         let run: RecordedRun
         switch step["call"] {
         case "start_run":
-            let started = try await board.startRun(user: user!, dimensions: dimensions)
+            let started = try await board.startRun(user: user!, dimensions: dimensions, build: step["build"].string)
             return try json(["ticket": started.ticket, "seed": started.seed])
         case "runs":
             let state = step["state"].string.flatMap(RecordedRun.State.init)

@@ -128,7 +128,7 @@ async function call(step) {
     case 'reset_name': await laurel.resetName(user); break
     case 'find_players': return { players: (await laurel.findPlayers(step.prefix)).map(each => `${each.user} ${each.name}`) }
     case 'erase': await laurel.eraseUser(user); break
-    case 'start_run': return board.startRun(user, { dimensions })
+    case 'start_run': return board.startRun(user, { dimensions, build })
     case 'runs': {
       const found = await board.runs({ user, state: step.state, limit, cursor })
       return { runs: found.runs.map(each => each.id), cursor: found.nextCursor }

@@ -221,7 +221,8 @@ class Driver:
                 return dict(await use(self.laurel.export_user, user))
             case name:
                 options = pick(step, "window", "season", "user", "limit", "cursor", "key", "dry_run")
-                options |= pick(step, "group", "min_score", "max_score", "buckets", "ranks", "dimensions", "state", "verdict", "reason")
+                options |= pick(step, "group", "min_score", "max_score", "buckets", "ranks", "state", "verdict", "reason")
+                options |= pick(step, "dimensions", "build")
                 return summary(name, await use(getattr(board, name), *pick(step, "id").values(), **options))
         return {"count": self.laurel.queue.count}
 

@@ -406,9 +406,9 @@ class Leaderboard:
         """None if the user has no entry, or the entry has no attachment."""
         return wait(self._board.attachment(user, **query))
 
-    def start_run(self, user: str, *, dimensions: Mapping[str, str] | None = None) -> RunTicket:
-        """To finish the run, submit its score with the ticket as `run`, and with the same `dimensions`."""
-        return wait(self._board.start_run(user, dimensions=dimensions))
+    def start_run(self, user: str, *, dimensions: Mapping[str, str] | None = None, build: str | None = None) -> RunTicket:
+        """To finish the run, submit its score with the ticket as `run`, and with the same `dimensions` and `build`."""
+        return wait(self._board.start_run(user, dimensions=dimensions, build=build))
 
     def runs(self, **query: Unpack[RunQuery]) -> RunPage:
         """Oldest first. By default those that wait for a verdict, or with `user` all of that player's."""

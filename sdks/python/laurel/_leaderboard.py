@@ -171,9 +171,9 @@ class AsyncLeaderboard:
         """None if the user has no entry, or the entry has no attachment."""
         return await self._download(f"entries/{segment(user)}/attachment", query)
 
-    async def start_run(self, user: str, *, dimensions: Mapping[str, str] | None = None) -> RunTicket:
-        """To finish the run, submit its score with the ticket as `run`, and with the same `dimensions`."""
-        return RunTicket.of(await self._post_with_retries("runs", {"user": user, "dimensions": dict(dimensions or {})}))
+    async def start_run(self, user: str, *, dimensions: Mapping[str, str] | None = None, build: str | None = None) -> RunTicket:
+        """To finish the run, submit its score with the ticket as `run`, and with the same `dimensions` and `build`."""
+        return RunTicket.of(await self._post_with_retries("runs", {"user": user, "dimensions": dict(dimensions or {}), "build": build}))
 
     async def runs(self, **query: Unpack[RunQuery]) -> RunPage:
         """Oldest first. By default those that wait for a verdict, or with `user` all of that player's."""

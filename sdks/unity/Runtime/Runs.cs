@@ -83,12 +83,13 @@ namespace Laurel
 
     public sealed partial class Leaderboard
     {
-        /// <summary>To finish the run, submit its score with the ticket as Details.Run, and with the same dimensions.</summary>
+        /// <summary>To finish the run, submit its score with the ticket as Details.Run, and with the same dimensions and build.</summary>
         public async Task<RunTicket> StartRunAsync(
-            string user, Dictionary<string, string> dimensions = null, CancellationToken cancel = default(CancellationToken))
+            string user, Dictionary<string, string> dimensions = null, CancellationToken cancel = default(CancellationToken), string build = null)
         {
             var body = new Dictionary<string, object> { ["user"] = user };
             if (dimensions != null) body["dimensions"] = dimensions;
+            if (build != null) body["build"] = build;
             return new RunTicket(await PostWithRetriesAsync("runs", body, cancel));
         }
 

@@ -89,8 +89,8 @@ func attachment(user := "", query := {}) -> LaurelResponse:
 	return await _download("/entries/{user}/attachment", query, user)
 
 
-## The details are "user" and "dimensions". To finish the run, submit its score with the same ones,
-## and with the ticket as "run".
+## The details are "user", "dimensions" and "build". To finish the run, submit its score with the
+## same ones, and with the ticket as "run".
 func start_run(details := {}) -> LaurelRun.Ticket:
 	var body := details if details.get("user") else details.merged({"user": _client.user}, true)
 	var response := LaurelResponse._failed(LaurelError._not_signed_in())

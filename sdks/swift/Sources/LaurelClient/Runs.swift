@@ -71,10 +71,12 @@ public struct RunPage: Sendable, Hashable {
 }
 
 extension Leaderboard {
-    /// To finish the run, submit its score with the ticket as `run`, and with the same `dimensions`.
-    public func startRun(user: String, dimensions: [String: String] = [:]) async throws -> RunTicket {
+    /// To finish the run, submit its score with the ticket as `run`, and with the same `dimensions` and `build`.
+    public func startRun(
+        user: String, dimensions: [String: String] = [:], build: String? = nil
+    ) async throws -> RunTicket {
         let body: JSON = ["user": .string(user), "dimensions": .object(dimensions.mapValues(JSON.string))]
-        return try await RunTicket(postWithRetries("runs", body))
+        return try await RunTicket(postWithRetries("runs", body.setting("build", build.map(JSON.string))))
     }
 
     /// Oldest first. By default those that wait for a verdict, or with `user` all of that player's.

@@ -76,6 +76,14 @@ class Rules(Results):
         self.play({"steps": [step | {"build": "1.0"}, step]})
         self.assertEqual([json.loads(seen.body).get("build", "absent") for seen in self.proxy.seen], ["1.0", "absent"])
 
+    def test_without_its_own_handler_an_uncertain_score_is_reported_as_refused(self) -> None:
+        if self.client == "godot":
+            self.skipTest("The add-on has signals instead of handlers.")
+        self.play({"options": {"omit_uncertain": True}, "steps": [
+            {"call": "enqueue", "user": "a"},
+            {"call": "flush", "faults": ["pass", "drop", "drop", "drop"], "expect": {"error": "network"}},
+            {"call": "flush", "restart": {"hours": 25}, "handled": ["refused a idempotency_key_forgotten"], "expect": {"count": 0}}]})
+
     def test_live_boards_beyond_twenty_are_polled(self) -> None:
         self.play({"steps": [*({"call": "live", "limit": limit} for limit in range(2, 22)),
                              {"call": "live", "limit": 1, "others": {"ann": 2, "bob": 1}, "hear": {"entries": ["1 ann 2"], "total": 2}},

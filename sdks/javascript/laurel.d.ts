@@ -235,8 +235,8 @@ export interface QueueOptions {
   store: Store
   /** The score wasn't entered, and won't be. */
   onRefused(item: Queued, error: LaurelError): unknown
-  /** The score was sent, and the server can no longer tell whether it arrived. */
-  onUncertain(item: Queued): unknown
+  /** The score was sent, and the server can no longer tell whether it arrived. Only for sums and counts. By default `onRefused` gets it. */
+  onUncertain?(item: Queued): unknown
   onSent?(item: Queued, place: Place): unknown
   /** Why scores have to wait. */
   onWaiting?(error: Error): void

@@ -401,7 +401,7 @@ class Queue {
   /** @param {Laurel} laurel @param {import('./laurel.js').QueueOptions & {prepare?: (name: string) => unknown}} options
    * @param {AbortSignal} closing @param {number} delayMs */
   constructor(laurel, options, closing, delayMs) {
-    if (!options.store || !options.onRefused || !options.onUncertain) throw new TypeError('A queue needs store, onRefused and onUncertain')
+    if (!options.store || !options.onRefused) throw new TypeError('A queue needs store and onRefused')
     this.#laurel = laurel
     this.#options = options
     this.#store = options.store
@@ -527,7 +527,7 @@ class Queue {
       return this.#settle(name, reached)
     }
     this.#settledUntil = this.#sentUntil
-    if (outcome.code === 'idempotency_key_forgotten') await this.#options.onUncertain(item)
+    if (outcome.code === 'idempotency_key_forgotten' && this.#options.onUncertain) await this.#options.onUncertain(item)
     else if (outcome.code) await this.#options.onRefused(item, outcome)
     else await this.#options.onSent?.(item, outcome)
     this.#store.remove(name)

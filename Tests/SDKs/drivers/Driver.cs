@@ -62,7 +62,7 @@ static class Driver
     {
         var queue = new QueueOptions(
             new DirectoryStore(given.At<string>("store")), (item, error) => Tell($"refused {User(item)} {error.Code}"),
-            item => Tell($"uncertain {User(item)}"))
+            given.ContainsKey("omit_uncertain") ? (Action<Queued>)null : item => Tell($"uncertain {User(item)}"))
         {
             OnSent = (item, place) => Tell($"sent {User(item)}"), OnWaiting = error => Tell("waiting"), Automatic = given.At<bool>("automatic"),
         };

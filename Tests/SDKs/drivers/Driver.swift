@@ -85,6 +85,7 @@ func client(_ given: JSON) throws -> Laurel {
         store: try DirectoryStore(URL(filePath: given["store"].string!)),
         onRefused: { say([:], event: "refused \(user($0)) \($1.code)") },
         onUncertain: { say([:], event: "uncertain \(user($0))") })
+    if given["omit_uncertain"] == true { queue.onUncertain = nil }
     queue.onSent = { item, _ in say([:], event: "sent \(user(item))") }
     queue.onWaiting = { _ in say([:], event: "waiting") }
     queue.isAutomatic = given["automatic"] == true

@@ -37,7 +37,7 @@ const connect = options => new Laurel({
     automatic: options.automatic,
     onSent: item => say({ event: `sent ${item.submission?.user}` }),
     onRefused: (item, error) => say({ event: `refused ${item.submission?.user ?? ''} ${error.code}` }),
-    onUncertain: item => say({ event: `uncertain ${item.submission?.user}` }),
+    onUncertain: options.omit_uncertain ? undefined : item => say({ event: `uncertain ${item.submission?.user}` }),
     onWaiting: () => say({ event: 'waiting' }),
   },
 })

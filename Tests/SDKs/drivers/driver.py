@@ -138,7 +138,8 @@ class Driver:
             options["token"] = lambda: given["tokens"].pop(0) or given["no token"]
         queue = QueueOptions(
             DirectoryStore(given["store"]), automatic=given["automatic"], on_waiting=lambda _: say(event="waiting"),
-            on_sent=lambda item, _: say(event=f"sent {user_of(item)}"), on_uncertain=lambda item: say(event=f"uncertain {user_of(item)}"),
+            on_sent=lambda item, _: say(event=f"sent {user_of(item)}"),
+            on_uncertain=None if "omit_uncertain" in given else lambda item: say(event=f"uncertain {user_of(item)}"),
             on_refused=lambda item, error: say(event=f"refused {user_of(item)} {error.code}"))
         self.laurel: Laurel | AsyncLaurel = (AsyncLaurel if IS_ASYNC else Laurel)(given["url"], queue=queue, **options)
         self.page: Page | AsyncPage | None = None

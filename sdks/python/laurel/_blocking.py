@@ -99,8 +99,8 @@ class Laurel:
             options["token"] = aside(options["token"])
         if queue:
             queue = replace(
-                queue, on_refused=aside(queue.on_refused), on_uncertain=aside(queue.on_uncertain), on_sent=aside(queue.on_sent),
-                on_waiting=aside(queue.on_waiting))
+                queue, on_refused=aside(queue.on_refused), on_sent=aside(queue.on_sent), on_waiting=aside(queue.on_waiting),
+                on_uncertain=aside(queue.on_uncertain) if queue.on_uncertain else None)
         self._client: AsyncLaurel = wait(call(lambda: AsyncLaurel(url, queue=queue, **options)))
 
     @property

@@ -40,7 +40,8 @@ class QueueOptions:
 
     store: Store
     on_refused: Callable[[Queued, LaurelError], object]  # The score wasn't entered, and won't be.
-    on_uncertain: Callable[[Queued], object]  # It was sent, and the server can no longer tell whether it arrived.
+    # It was sent, and the server can no longer tell whether it arrived. Only for sums and counts. By default `on_refused` gets it.
+    on_uncertain: Callable[[Queued], object] | None = None
     on_sent: Callable[[Queued, Place], object] = lambda _item, _place: None
     on_waiting: Callable[[Exception], object] = lambda error: logging.getLogger("laurel").warning("Scores are waiting: %s", error)
     automatic: bool = True  # If false, only `flush` sends.
@@ -246,7 +247,7 @@ class AsyncQueue:
                 raise
             elif await self._redate(record, error):
                 await self._settle(name, reached)
-            elif error.code == "idempotency_key_forgotten":
+            elif error.code == "idempotency_key_forgotten" and self._options.on_uncertain:
                 await self._finish(record, self._options.on_uncertain)
             else:
                 await self._finish(record, self._options.on_refused, error)

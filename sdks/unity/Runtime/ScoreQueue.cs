@@ -22,10 +22,11 @@ namespace Laurel
 
         /// <param name="store">Where scores wait.</param>
         /// <param name="onRefused">The score wasn't entered, and won't be.</param>
-        /// <param name="onUncertain">The score was sent, and the server can no longer tell whether it arrived.</param>
-        public QueueOptions(IStore store, Action<Queued, LaurelException> onRefused, Action<Queued> onUncertain)
+        /// <param name="onUncertain">The score was sent, and the server can no longer tell whether it arrived.
+        /// Only for sums and counts. By default onRefused gets it.</param>
+        public QueueOptions(IStore store, Action<Queued, LaurelException> onRefused, Action<Queued> onUncertain = null)
         {
-            if (store == null || onRefused == null || onUncertain == null) throw new ArgumentException("A queue needs a store and both handlers.");
+            if (store == null || onRefused == null) throw new ArgumentException("A queue needs a store and onRefused.");
             Store = store;
             OnRefused = onRefused;
             OnUncertain = onUncertain;
@@ -333,7 +334,7 @@ namespace Laurel
                 Rewrite(name, refusal.Code == "plan_limit" ? 0 : item.SentAt, whole);
                 return;
             }
-            else if (refusal.Code == "idempotency_key_forgotten") options.OnUncertain(item);
+            else if (refusal.Code == "idempotency_key_forgotten" && options.OnUncertain != null) options.OnUncertain(item);
             else if (refusal.Code == "time_in_future" && item.Submission.Remove("at"))
             {
                 await ResendAsync(item, 0, cancel);

@@ -7,8 +7,9 @@ public actor ScoreQueue {
         public var store: any QueueStore
         /// The score wasn't entered, and won't be.
         public var onRefused: @Sendable (Item, LaurelError) throws -> Void
-        /// The score was sent, and the server can no longer tell whether it arrived.
-        public var onUncertain: @Sendable (Item) throws -> Void
+        /// The score was sent, and the server can no longer tell whether it arrived. Only for sums and counts.
+        /// By default `onRefused` gets it.
+        public var onUncertain: (@Sendable (Item) throws -> Void)?
         public var onSent: @Sendable (Item, Place) throws -> Void = { _, _ in }
         /// Why scores have to wait.
         public var onWaiting: @Sendable (any Error) -> Void = { _ in }
@@ -17,7 +18,7 @@ public actor ScoreQueue {
 
         public init(
             store: any QueueStore, onRefused: @escaping @Sendable (Item, LaurelError) throws -> Void,
-            onUncertain: @escaping @Sendable (Item) throws -> Void
+            onUncertain: (@Sendable (Item) throws -> Void)? = nil
         ) {
             self.store = store
             self.onRefused = onRefused
@@ -291,7 +292,7 @@ public actor ScoreQueue {
                 // Older servers only know `at`.
                 try rewrite(name, record.item.submission.setting("age_ms", nil), sentAt: record.sentAt)
                 return try await settle(name)
-            case "idempotency_key_forgotten": try options.onUncertain(record.item)
+            case "idempotency_key_forgotten" where options.onUncertain != nil: try options.onUncertain?(record.item)
             default: try options.onRefused(record.item, error)
             }
             return try store.remove(name)

@@ -47,6 +47,8 @@ struct PeerTransport {
         self.links = links
         let me = node.configuration.node
         otherNodes = { directory.members().filter(\.isPresent).map(\.id.number).filter { $0 != me } }
+        gatekeeper.spreadAccountNews { [otherNodes] in await AccountExchange.tell($0, to: otherNodes(), through: links)
+        }
         node.use(links)
         let limits = gatekeeper.cluster.map {
             LimitExchange(
@@ -65,7 +67,8 @@ struct PeerTransport {
             ClockExchange(),
             PeerService(node), RedisPeerService(node, configuration: redis), TraceHandler(PeerService(node)),
             settings, DiagnosticsExchange(context: context),
-            RefusalExchange(gatekeeper: gatekeeper), TrafficExchange(gatekeeper: gatekeeper), limits, holdings, jobs,
+            RefusalExchange(gatekeeper: gatekeeper), TrafficExchange(gatekeeper: gatekeeper),
+            AccountExchange(gatekeeper: gatekeeper), limits, holdings, jobs,
         ]
         let server = PeerServer(
             configuration: configuration, handlers: handlers.compactMap { $0 }, eventLoops: loops,

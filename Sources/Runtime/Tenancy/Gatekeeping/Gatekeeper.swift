@@ -23,6 +23,8 @@ package final class Gatekeeper: Service {
     let accessSeal: TokenSeal
     let memberCheck = Mutex(MemberCheck())
     let accounts = Mutex(AccountCache())
+    /// Nil on a node that runs alone.
+    let accountMessenger = Mutex<AccountNews.Messenger?>(nil)
     /// Nil until `followRevocations` runs.
     let revocationFeed = Mutex<RevocationFeed?>(nil)
     /// Of requests whose project is unknown.

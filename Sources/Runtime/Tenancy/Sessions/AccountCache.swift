@@ -42,8 +42,8 @@ struct AccountCache: Sendable {
 }
 
 extension Gatekeeper {
-    /// How long another node may still accept the writes of an erased player or a signed-out device.
-    private static let accountNanosecondsMax: UInt64 = 2_000_000_000
+    /// How long another node may still accept the writes of a signed-out device.
+    static let accountNanosecondsMax: UInt64 = 2_000_000_000
 
     /// The caller as the player whom they stand for. Nil if the roster must be asked first.
     ///

@@ -53,9 +53,11 @@ struct AccountRoster: Sendable {
             return
         }
         let links = try await state(of: id).links
-        _ = try await change(kind == .complete ? .erase : .eraseKeepingLogins, id)
+        var news = AccountNews(project: project)
+        news.add(try await change(kind == .complete ? .erase : .eraseKeepingLogins, id), of: id)
         await gatekeeper.refreshRevocations(of: project)
-        for login in links { _ = try await state(of: login) }
+        for login in links { news.add(try await state(of: login), of: login) }
+        await gatekeeper.spread(news)
     }
 
     func remember(_ state: AccountState, for id: String) {

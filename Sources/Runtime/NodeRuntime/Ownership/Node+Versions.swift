@@ -4,7 +4,7 @@ internal import Synchronization
 /// The latest `LogRevision` that all readers of the log know.
 final class ClusterRevision: Sendable {
     private let stored = Atomic(-1)
-    fileprivate let hasOlderMirrors = Atomic(false)
+    fileprivate let hasOlderRegions = Atomic(false)
 
     /// That of this region's running nodes, as of the `ShardKeeper`'s last step. Nil before its first.
     var ofMembers: Int? {
@@ -17,7 +17,7 @@ final class ClusterRevision: Sendable {
 
     var value: Int {
         let own = ofMembers ?? LogRevision.oldestSupported
-        return hasOlderMirrors.load(ordering: .relaxed) ? min(own, LogRevision.oldestSupported) : own
+        return hasOlderRegions.load(ordering: .relaxed) ? min(own, LogRevision.oldestSupported) : own
     }
 }
 
@@ -33,8 +33,8 @@ extension Node {
     }
 
     /// While true, the node behaves as if its own cluster had a node of the previous release.
-    package func note(hasOlderMirrors: Bool) {
+    package func note(hasOlderRegions: Bool) {
         guard let revision = environment.ownership?.revision else { return }
-        revision.hasOlderMirrors.store(hasOlderMirrors, ordering: .relaxed)
+        revision.hasOlderRegions.store(hasOlderRegions, ordering: .relaxed)
     }
 }

@@ -36,11 +36,10 @@ package final class RegionRouting: Sendable {
 
     /// Notes whether a region has nodes of an earlier `LogRevision`, and holds back the log's while any has.
     func note(isOlder: Bool, _ region: String, on node: Node) {
-        // Gateways report only their own mirrors, so any region counts as one.
-        let isMirrored = map.region(named: me)?.logDomain != nil
+        // It may mirror the log, and its gateways decode definitions, entries and runs.
         older.withLock {
             $0[region] = isOlder
-            node.note(hasOlderMirrors: isMirrored && $0.values.contains(true))
+            node.note(hasOlderRegions: $0.values.contains(true))
         }
     }
 

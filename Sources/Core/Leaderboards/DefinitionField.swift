@@ -58,6 +58,6 @@ package enum DefinitionField: String, CaseIterable, Sendable {
 extension Expiry {
     /// The members of `expire`.
     package static var limits: [(name: String, path: WritableKeyPath<Expiry, Int?>)] {
-        [("idle_days", \.idleDays), ("seasons_kept", \.seasonsKept)]
+        [("idle_days", \.idleDays), ("seasons_kept", \.seasonsKept), ("attachment_days", \.attachmentDays)]
     }
 }

@@ -4,6 +4,8 @@ package struct Expiry: Hashable, Sendable {
     package var idleDays: Int?
     /// How many ended seasons of each window are kept. Nil: all of them.
     package var seasonsKept: Int?
+    /// Attachments are removed this many days after their scores, and their entries stay. Nil: they stay too.
+    package var attachmentDays: Int?
     /// The day on which `idleDays` was set, counted from 1970: members who were there before count from then on. Not
     /// for clients.
     package var idleSince = 0
@@ -16,7 +18,7 @@ package struct Expiry: Hashable, Sendable {
     package static let idleDaysMax = 3650
     package static let seasonsKeptMax = 1000
 
-    package var isEmpty: Bool { idleDays == nil && seasonsKept == nil }
+    package var isEmpty: Bool { idleDays == nil && seasonsKept == nil && attachmentDays == nil }
 
     func problems() -> [DefinitionProblem] {
         var problems: [DefinitionProblem] = []
@@ -26,6 +28,9 @@ package struct Expiry: Hashable, Sendable {
         }
         if let seasonsKept, !(1...Self.seasonsKeptMax).contains(seasonsKept) {
             problems.add("expire.seasons_kept", "range", "A window keeps 1 to \(Self.seasonsKeptMax) ended seasons.")
+        }
+        if let attachmentDays, !(1...Self.idleDaysMax).contains(attachmentDays) {
+            problems.add("expire.attachment_days", "range", "Attachments expire after 1 to \(Self.idleDaysMax) days.")
         }
         return problems
     }

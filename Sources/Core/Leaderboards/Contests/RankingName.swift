@@ -98,7 +98,8 @@ extension LeaderboardDefinition {
     /// The `LogRevision` that a node needs to read it.
     package var logRevision: Int {
         let hasOptions = contest.mainRanking != nil || !contest.rankingsOff.isEmpty || contest.allowsOnlyDeclaredLevels
-        return hasOptions || contest.standings?.hasChampionshipRules == true
+        let hasRunOptions = contest.runs.map { $0.options != RunRule.Options() } == true || expiry.attachmentDays != nil
+        return hasOptions || hasRunOptions || contest.standings?.hasChampionshipRules == true
             || contest.rewards.contains { $0.clans != nil } ? 4 : 3
     }
 }

@@ -7,7 +7,7 @@ extension LeaderboardDefinition {
                     field: "rewards[\(index)]", code: "unreachable_reward",
                     message: "Nobody can get the reward \(reward.name): \($0)")
             }
-        }
+        } + seedWarnings
     }
 
     private func obstacle(to reward: Reward, after earlier: ArraySlice<Reward>) -> String? {

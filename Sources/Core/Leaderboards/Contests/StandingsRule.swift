@@ -6,6 +6,8 @@ package struct StandingsRule: Hashable, Sendable {
     /// How many of a player's levels count, the best first. Nil for all.
     package var bestCount: Int?
     package var levels: [LevelScoring] = []
+    /// Whether a sum ranks a player with more levels ahead, whatever the totals are.
+    package var ranksLevelsFirst = true
 
     package init(dimension: String, points: [Int]? = nil) { (self.dimension, self.points) = (dimension, points) }
 
@@ -16,7 +18,7 @@ package struct StandingsRule: Hashable, Sendable {
     package static let levelsByteCountMax = 8 << 10
 
     /// Whether it needs log revision 4.
-    package var hasChampionshipRules: Bool { bestCount != nil || !levels.isEmpty }
+    package var hasChampionshipRules: Bool { bestCount != nil || !levels.isEmpty || !ranksLevelsFirst }
 
     func check(_ check: inout RuleCheck) {
         if !check.definition.runDimensions.contains(dimension) {
@@ -25,6 +27,10 @@ package struct StandingsRule: Hashable, Sendable {
                 "It must be one of the leaderboard's dimensions that describe the run.")
         }
         if let points { Self.check(points, at: "standings.points", &check) }
+        if !ranksLevelsFirst, points != nil || check.definition.columns.first?.order != .descending {
+            check.fail(
+                "standings.levels_first", "invalid_value", "Only a sum in which high scores win can turn it off.")
+        }
         check.expect(bestCount, in: 1...Self.levelCountMax, at: "standings.best")
         check.expect(levels.count, in: 0...Self.levelCountMax, at: "standings.levels")
         if levels.reduce(0, { $0 + $1.value.utf8.count + 2 * ($1.points?.count ?? 0) }) > Self.levelsByteCountMax {

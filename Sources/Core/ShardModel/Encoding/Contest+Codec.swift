@@ -10,7 +10,9 @@ package import Leaderboards
 //   reward      flag of the league, plus 2 if a minimum score follows the prize, plus 4 if a scope comes last,
 //               which ends with u8 0, 1 for the standings, or 2 and the dimension of clans
 //   leagues     have no flag: with a minimum score, they begin with an empty list of names and that score
-//   standings   likewise begin with an empty dimension, the best count and the levels, if they have either
+//   standings   likewise begin with an empty dimension, the best count and the levels, if they have either.
+//               The count has 1,024 added if more levels don't rank ahead
+//   runs        flag for required tickets, plus 2 if the options come last
 
 extension Contest: ByteCoded {
     package func write(to writer: inout ByteWriter) {
@@ -131,10 +133,12 @@ extension GroupRule: FieldCoded {
 }
 
 extension StandingsRule: ByteCoded {
+    private static let totalMark = 1024
+
     package func write(to writer: inout ByteWriter) {
         if hasChampionshipRules || dimension.isEmpty {
             writer.writeRun("")
-            writer.writeOptional(count: bestCount)
+            writer.writeOptional(count: ranksLevelsFirst ? bestCount : Self.totalMark + (bestCount ?? 0))
             levels.write(to: &writer)
         }
         writer.writeRun(dimension)
@@ -145,6 +149,9 @@ extension StandingsRule: ByteCoded {
         self.init(dimension: try reader.readString())
         if dimension.isEmpty {
             bestCount = try reader.readOptionalCount()
+            if let count = bestCount, count >= Self.totalMark {
+                (ranksLevelsFirst, bestCount) = (false, count > Self.totalMark ? count - Self.totalMark : nil)
+            }
             levels = try reader.readValue()
             dimension = try reader.readString()
         }
@@ -176,10 +183,31 @@ extension RankingName: ByteCoded {
     }
 }
 
-extension RunRule: FieldCoded {
+extension RunRule: ByteCoded {
+    package func write(to writer: inout ByteWriter) {
+        writer.write(flag: isRequired, option: options == Options() ? 0 : 1)
+        seed.write(to: &writer)
+        writer.writeOptional(window)
+        writer.writeCount(ticketSeconds)
+        writer.writeOptional(value: verification)
+        if options != Options() { options.write(to: &writer) }
+    }
+
+    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        self.init()
+        let (isRequired, hasOptions) = try reader.readFlag(optionMax: 1)
+        self.isRequired = isRequired
+        seed = try reader.readValue()
+        window = try reader.readOptionalString()
+        ticketSeconds = try reader.readCount(atMost: 1 << 40)
+        verification = try reader.readOptionalValue()
+        if hasOptions == 1 { options = try reader.readValue() }
+    }
+}
+
+extension RunRule.Options: FieldCoded {
     package static let layout = Layout(Self.init).then(
-        .flag(\.isRequired), .value(\.seed), .optionalText(\.window), .count(\.ticketSeconds),
-        .optional(\.verification))
+        .flag(\.withholdsRecordings), .flag(\.usesAttemptAtStart), .optionalText(\.dimension), .count(\.penaltySeconds))
 }
 
 extension RunRule.Verification: FieldCoded {

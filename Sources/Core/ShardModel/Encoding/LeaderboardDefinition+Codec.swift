@@ -15,7 +15,7 @@ import Leaderboards
 //             Plus 128 for a window of snapshots: then varint how many are kept
 //   u8      dimensions, then for each: run name, followed by a byte 1 if it describes the run
 //   from version 2 on: varint days after which idle members expire, varint the day since when that holds, varint seasons kept;
-//           0 for none
+//           0 for none. The last has 1,024 added for each day that attachments are kept
 //   from version 3 on: the contest (Contest+Codec), i64 milliseconds that the test clock is ahead
 //   from version 4 on: the title, then each column's format and unit; each u8 1 and a run, or 0
 //   in version 5: for each dimension varint listed values and a run for each; varint the largest attachment plus 1, or 0
@@ -111,17 +111,20 @@ extension LeaderboardDefinition {
 }
 
 extension Expiry {
+    private static let dayFactor = 1024
+
     fileprivate func write(to writer: inout ByteWriter) {
         writer.writeVarint(UInt64(idleDays ?? 0))
         writer.writeVarint(UInt64(idleSince))
-        writer.writeVarint(UInt64(seasonsKept ?? 0))
+        writer.writeVarint(UInt64((seasonsKept ?? 0) + Self.dayFactor * (attachmentDays ?? 0)))
     }
 
     fileprivate init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         func positive(_ number: Int) -> Int? { number == 0 ? nil : number }
         self.init(idleDays: positive(try reader.readCount(atMost: Self.idleDaysMax)))
         idleSince = try reader.readCount(atMost: Int(UInt16.max))
-        seasonsKept = positive(try reader.readCount(atMost: Self.seasonsKeptMax))
+        let kept = try reader.readCount(atMost: Self.dayFactor * Self.idleDaysMax + Self.seasonsKeptMax)
+        (seasonsKept, attachmentDays) = (positive(kept % Self.dayFactor), positive(kept / Self.dayFactor))
     }
 }
 

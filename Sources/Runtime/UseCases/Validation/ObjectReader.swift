@@ -113,8 +113,8 @@ extension ObjectReader {
     }
 
     /// False if it is missing.
-    package func flag(_ name: String, required: Bool = false) -> Bool {
-        guard let value = take(name, required: required) else { return false }
+    package func flag(_ name: String, required: Bool = false, default usual: Bool = false) -> Bool {
+        guard let value = take(name, required: required) else { return usual }
         if case .boolean(let flag) = value { return flag }
         return wrongType(name, "a boolean", value) ?? false
     }

@@ -52,7 +52,9 @@ extension StandingsRule {
         let json: JSONValue = ["dimension": .string(dimension), "by": word(points != nil, DefinitionWords.standings)]
         return json.adding("points", points.map { .array($0.map(JSONValue.count)) })
             .adding("best", bestCount.map(JSONValue.count)).adding(
-                "levels", levels.isEmpty ? nil : .array(levels.map(\.json)))
+                "levels", levels.isEmpty ? nil : .array(levels.map(\.json))
+            )
+            .adding("levels_first", ranksLevelsFirst ? nil : .boolean(false))
     }
 }
 
@@ -68,6 +70,10 @@ extension RunRule {
         let json: JSONValue = ["required": .boolean(isRequired), "seed": word(seed, DefinitionWords.seeds)]
         return json.adding("window", window.map(JSONValue.string)).adding("ticket_seconds", .count(ticketSeconds))
             .adding("verify", verification?.json)
+            .adding("recordings", options.withholdsRecordings ? word(true, DefinitionWords.recordings) : nil)
+            .adding("attempt", options.usesAttemptAtStart ? word(true, DefinitionWords.attempts) : nil)
+            .adding("dimension", options.dimension.map(JSONValue.string))
+            .adding("penalty_seconds", options.penaltySeconds > 0 ? .count(options.penaltySeconds) : nil)
     }
 }
 

@@ -79,6 +79,7 @@ extension ObjectReader {
         if !isByPoints, points != nil { problem("points", .invalidValue, "Standings by sum have no points.") }
         var rule = StandingsRule(dimension: dimension, points: isByPoints ? points ?? [] : nil)
         rule.bestCount = integer("best")
+        rule.ranksLevelsFirst = flag("levels_first", default: true)
         rule.levels = objects("levels", countMax: StandingsRule.levelCountMax) { $0.levelScoring() }
         return rule
     }
@@ -108,6 +109,10 @@ extension ObjectReader {
         rule.window = text("window") ?? (rule.seed == .season ? window : nil)
         rule.ticketSeconds = integer("ticket_seconds") ?? rule.ticketSeconds
         rule.verification = object("verify") { $0.verification() }
+        rule.options.withholdsRecordings = choice("recordings", DefinitionWords.recordings) ?? false
+        rule.options.usesAttemptAtStart = choice("attempt", DefinitionWords.attempts) ?? false
+        rule.options.dimension = text("dimension")
+        rule.options.penaltySeconds = integer("penalty_seconds") ?? 0
         return rule
     }
 

@@ -78,7 +78,8 @@ extension JSONValue {
 
 extension Expiry {
     fileprivate var json: JSONValue {
-        .object(Self.limits.map { JSONValue.Member($0.name, .count(self[keyPath: $0.path])) })
+        let shown = Self.limits.filter { $0.path != \.attachmentDays || attachmentDays != nil }
+        return .object(shown.map { JSONValue.Member($0.name, .count(self[keyPath: $0.path])) })
     }
 }
 

@@ -27,6 +27,9 @@ enum DefinitionWords {
     static let claimHolds: [(String, ClaimHold)] = [("reviews", .reviews), ("confirmation", .confirmation)]
     static let seeds: [(String, RunRule.Seed)] = [("fresh", .fresh), ("season", .season)]
     static let verifiers: [(String, RunRule.Verifier)] = [("server", .server), ("moderator", .moderator)]
+    /// Whether recordings are withheld, and whether starting a run uses its attempt.
+    static let recordings = [("public", false), ("after_season", true)]
+    static let attempts = [("score", false), ("start", true)]
 }
 
 /// Reads a leaderboard's definition from JSON, and reports all of its mistakes together.

@@ -194,7 +194,7 @@ final class PlayerTotals {
     /// For sums: the number of levels and then 48 bits of the total, so that `compare` is seldom needed.
     private func key(of row: Row) -> UInt64 {
         let total = column.key(ofBits: row.bits)
-        guard arithmetic.placeCount == nil else { return total }
+        guard arithmetic.placeCount == nil, arithmetic.rule.ranksLevelsFirst else { return total }
         // Decimals lose their last digits. Integers are clamped around 0, whose key is in the middle.
         let (low, high): (UInt64, UInt64) = (0x7FFF_8000_0000_0000, 0x8000_7FFF_FFFF_FFFF)
         let coarse: UInt64 = column.type == .decimal ? total >> 16 : min(max(total, low), high) - low

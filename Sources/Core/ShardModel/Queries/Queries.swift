@@ -82,6 +82,8 @@ package struct Entry: Sendable, Hashable {
     package var metadata: [UInt8]?
     /// Nil if it has no attachment.
     package var attachmentByteCount: Int?
+    /// Of its attachment, on a leaderboard with runs.
+    package var origin: RunOrigin?
     /// Nil for a player. Otherwise the row is a clan, whose name is in `user`.
     package var memberCount: UInt32?
     /// Whether it is the clan of the player who was asked about.
@@ -183,12 +185,14 @@ extension Entry: ByteCoded {
         if let updatedAt { writer.write(updatedAt.milliseconds) }
         if let display { writer.writeRun(display) }
         // Flag 2 adds the size of the attachment, and 4 a clan's members, as varints. 8 marks the own clan.
+        // 16 adds the attachment's origin.
         let contents: UInt8 = (metadata == nil ? 0 : 1) | (attachmentByteCount == nil ? 0 : 2)
         let clan: UInt8 = (memberCount == nil ? 0 : 4) | (isOwnClan ? 8 : 0)
-        writer.write(contents | clan)
+        writer.write(contents | clan | (origin == nil ? 0 : 16))
         if let metadata { writer.writeRun(metadata) }
         if let attachmentByteCount { writer.writeCount(attachmentByteCount) }
         if let memberCount { writer.writeCount(Int(memberCount)) }
+        origin?.write(to: &writer)
     }
 
     package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
@@ -200,11 +204,12 @@ extension Entry: ByteCoded {
         if present & 1 != 0 { updatedAt = try reader.readTime() }
         if present & 2 != 0 { display = try reader.readString() }
         let contents: UInt8 = try reader.read()
-        guard contents < 16 else { throw .invalid("flag") }
+        guard contents < 32 else { throw .invalid("flag") }
         if contents & 1 != 0 { metadata = try reader.readArray() }
         if contents & 2 != 0 { attachmentByteCount = try reader.readCount() }
         if contents & 4 != 0 { memberCount = UInt32(try reader.readCount(atMost: 1 << 31)) }
         isOwnClan = contents & 8 != 0
+        if contents & 16 != 0 { origin = try RunOrigin(from: &reader) }
     }
 }
 

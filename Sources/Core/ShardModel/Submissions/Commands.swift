@@ -207,6 +207,7 @@ package enum Objection: UInt8, ByteCodedCase {
     case runRequired, runInvalid, runExpired, runTooFast, runUsed, unknownRun, runDecided, runNotAtomic
     case rankingOff
     case noLevelClearToUndo, levelHasNewScores, undeclaredLevel, unknownAdjustment, endedSeason, levelRequired
+    case recordingWithheld = 150
 }
 
 extension Submission {

@@ -90,7 +90,7 @@ extension Entry {
     /// Games put names into metadata and ghosts.
     fileprivate mutating func mask(as alias: [UInt8]) {
         (user, name, details) = (alias, Appearance.anonymous.name, .anonymous)
-        (metadata, attachmentByteCount) = (nil, nil)
+        (metadata, attachmentByteCount, origin) = (nil, nil, nil)
     }
 }
 

@@ -120,6 +120,8 @@ extension Problem {
             self.init(
                 .runInvalid, "The ticket is damaged or revoked, or is for another leaderboard, player, level or season."
             )
+        case .recordingWithheld:
+            self.init(.recordingWithheld, "Other players can read it once the season of its seed is over.")
         case .runExpired: self.init(.runExpired, "Start a new run.")
         case .runTooFast: self.init(.runTooFast, "The submitted time is longer than the ticket's age.")
         case .runUsed:

@@ -110,6 +110,7 @@ package enum ProblemCode: String, CaseIterable, ErrorCode {
     case runTooFast = "run_too_fast"
     case runUsed = "run_used"
     case runNotFound = "run_not_found"
+    case recordingWithheld = "recording_withheld"
     case runDecided = "run_decided"
     case noTournament = "no_tournament"
     case notJoined = "not_joined"
@@ -240,6 +241,7 @@ extension ProblemCode {
         case .runTooFast: (422, "The run ended too soon")
         case .runUsed: (409, "The run's ticket was already used")
         case .runNotFound: (404, "There is no such run")
+        case .recordingWithheld: (403, "The recording is not public yet")
         case .runDecided: (409, "The run is already decided")
         case .noTournament: (404, "The leaderboard has no tournament")
         case .notJoined: (409, "The user hasn't joined")

@@ -10,7 +10,8 @@ import ShardModel
 extension GatewayResponder {
     static let attachmentRoute = Route(
         .get, "/v1/leaderboards/{id}/entries/{user}/attachment", scope: .read,
-        query: [.window, .season, .ranking, .dimension, .relaxed, .ageMax, .ageMaxOnError, .at, .atLeast]
+        query: [.window, .season, .ranking, .dimension, .relaxed, .ageMax, .ageMaxOnError, .at, .atLeast],
+        playerView: .exceptOwnEntry
     ) { try await $0.attachment($1, $2, $3) }
 
     func attachment(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {

@@ -110,6 +110,10 @@ extension JSONWriter {
         if let count = entry.memberCount { member("members", Int(count)) }
         member("updated_at", entry.updatedAt)
         if let count = entry.attachmentByteCount { member("attachment_bytes", count) }
+        if let origin = entry.origin {
+            if let seed = origin.seed { member("seed", seed) }
+            if let build = origin.build { member("build", build) }
+        }
         guard options.metadata else { return }
         name("metadata")
         if let metadata = entry.metadata { json(metadata) } else { null() }

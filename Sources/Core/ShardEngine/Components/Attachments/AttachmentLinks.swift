@@ -32,6 +32,11 @@ extension Members {
         if states.attachments?.recipients != nil { states.attachments?.receivingRun = run }
     }
 
+    /// Describes the attachment of the score that is being entered, if it has one.
+    func keepOrigin(_ origin: @autoclosure () -> RunOrigin?) {
+        if states.attachments?.recipients != nil { states.attachments?.origin = origin() }
+    }
+
     func removeAttachments(of user: UnsafeRawBufferPointer) {
         guard let store = states.attachments else { return }
         // The result doesn't depend on the dictionary's order.

@@ -6,10 +6,12 @@ import ShardModel
 ///     "6", run window, run season           `RankingTag`
 ///     "7", u32 tag, run user                `AttachmentLink`
 ///     "8", run user, u64 upload, u32 offset `StagedPart`; the offset is big-endian, so that parts are in order
+///     0xFA                                  `AttachmentSweep`
 enum AttachmentNote {
     static let tags = [UInt8(ascii: "6")]
     static let links = [UInt8(ascii: "7")]
     static let stagedParts = [UInt8(ascii: "8")]
+    static let sweep: [UInt8] = [0xFA]
 
     static func tag(of ranking: SeasonName) -> [UInt8] { tags + ranking.encoded }
     static func linkPrefix(_ tag: UInt32) -> [UInt8] { links + bytes(tag.littleEndian) }
@@ -42,7 +44,8 @@ struct RankingTag: FieldCoded {
     static let layout = Layout(Self.init, .value(\.ranking), .fixed(\.tag))
 }
 
-/// One entry's reference to an attachment: varint slot, varint size, u64 × 2 digest, u64 stamp.
+/// One entry's reference to an attachment: varint slot, varint size, u64 × 2 digest, u64 stamp, and its
+/// origin if it has one.
 struct AttachmentLink {
     /// In the leaderboard's `AttachmentStore`.
     let slot: Int
@@ -50,6 +53,7 @@ struct AttachmentLink {
     let digest: ChainHash
     /// A hash of the entry's score and time.
     var stamp: UInt64 = 0
+    var origin: RunOrigin?
 }
 
 extension AttachmentLink: ByteCoded {
@@ -59,6 +63,7 @@ extension AttachmentLink: ByteCoded {
         writer.write(digest.low)
         writer.write(digest.high)
         writer.write(stamp)
+        origin?.write(to: &writer)
     }
 
     init(from reader: inout ByteReader) throws(ByteReader.Problem) {
@@ -66,6 +71,7 @@ extension AttachmentLink: ByteCoded {
         byteCount = try reader.readCount(atMost: EntryAttachment.byteCountMax)
         digest = ChainHash(low: try reader.read(), high: try reader.read())
         stamp = try reader.read()
+        if !reader.isAtEnd { origin = try RunOrigin(from: &reader) }
     }
 }
 

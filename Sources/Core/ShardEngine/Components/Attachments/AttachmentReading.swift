@@ -15,7 +15,27 @@ extension Attachments {
         else {
             throw .unknownUser
         }
-        return board.members.attachment(view.isDueSnapshot ? nil : board.attachmentLink(at: slot))
+        let link = view.isDueSnapshot ? nil : board.attachmentLink(at: slot)
+        if shard.isReadByPlayer, link != nil, leaderboard.withholdsRecording(of: board.updateTime(of: slot), at: now) {
+            throw .objection(.recordingWithheld)
+        }
+        return board.members.attachment(link)
+    }
+
+    /// Gives the rows of a page the seeds and builds of their attachments.
+    @inline(__always)
+    func addOrigins(to entries: inout [Entry], of view: BoardView, in whole: Leaderboard, now: Timestamp) {
+        guard whole.form.hasRunRule else { return }
+        for index in entries.indices { addOrigin(to: &entries[index], of: view, in: whole, now: now) }
+    }
+
+    @inline(never)
+    func addOrigin(to entry: inout Entry, of view: BoardView, in whole: Leaderboard, now: Timestamp) {
+        guard entry.attachmentByteCount != nil, let board = view.board,
+            let origin = board.members.attachmentLink(of: entry.user, in: board.rankingName)?.origin
+        else { return }
+        let isWithheld = whole.withholdsRecording(of: entry.updatedAt, at: now)
+        entry.origin = isWithheld ? RunOrigin(seed: nil, build: origin.build) : origin
     }
 
     /// The attachment of a row of `data(of:in:at:)`. Precondition: the source's leaderboard is loaded, if it exists.
@@ -24,6 +44,16 @@ extension Attachments {
         let members = shard.residentLeaderboard(number).members
         let ranking = SeasonName(window: source.board.window ?? "", id: source.board.season ?? Season.allTime.id)
         return members.attachment(members.attachmentLink(of: user, in: isDraft ? ranking.counterpart : ranking))
+    }
+}
+
+extension Leaderboard {
+    /// Whether a recording of some time would solve a seed that can still be played.
+    fileprivate func withholdsRecording(of time: Timestamp?, at now: Timestamp) -> Bool {
+        guard let rule = form.definition.contest.runs, rule.options.withholdsRecordings, let time,
+            let season = PlayedSeason(of: rule.window, at: time, in: self)
+        else { return false }
+        return self.time(at: now) < season.closesAt
     }
 }
 

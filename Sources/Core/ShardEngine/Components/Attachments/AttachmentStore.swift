@@ -16,6 +16,10 @@ final class AttachmentStore: AttachedPieces {
     var recipients: [Board]?
     /// And the run that it has stored.
     var receivingRun: RunID?
+    /// And what it was played with.
+    var origin: RunOrigin?
+    /// While attachments expire: the next link to visit, and the oldest time of those that have stayed.
+    var sweep: (key: [UInt8], oldest: Timestamp)?
 
     private var linkCounts: [UInt32] = []
     private var usedCount = 0

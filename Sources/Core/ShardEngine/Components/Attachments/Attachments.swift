@@ -28,7 +28,8 @@ package struct Attachments {
             let members = leaderboard.members
             guard !target.rankings.isEmpty else { return false }
             let link = AttachmentLink(
-                slot: members.attachmentStore().add(bytes), byteCount: bytes.count, digest: digest)
+                slot: members.attachmentStore().add(bytes), byteCount: bytes.count, digest: digest,
+                origin: operation.origin)
             for ranking in target.rankings {
                 if ranking.window == SeasonName.evidence.window, let id = RunID(ranking.id) {
                     members.setEvidenceLink(link, of: id)
@@ -60,6 +61,7 @@ package struct Attachments {
             for members in watched {
                 members.states.attachments?.recipients = nil
                 members.states.attachments?.receivingRun = nil
+                members.states.attachments?.origin = nil
                 if members.states.attachments?.tags.isEmpty == true { members.states.attachments = nil }
             }
         }
@@ -68,7 +70,8 @@ package struct Attachments {
             .filter { !$0.rankings.isEmpty }
         if targets.isEmpty { return false }
         let operation = AttachOperation(
-            leaderboard: whole.number, user: user, upload: upload, rest: rest, targets: targets)
+            leaderboard: whole.number, user: user, upload: upload, rest: rest, targets: targets,
+            origin: shard.mayWrite(revision: 4) ? whole.members.states.attachments?.origin : nil)
         guard apply(shard.log(operation, into: &record)) else {
             preconditionFailure("the attachment's entries were just written")
         }
@@ -85,6 +88,19 @@ package struct Attachments {
         let part = StagedPart(time: record.time, bytes: next)
         shard.setNote(AttachmentNote.part(of: prefix, at: stagedCount), part.encoded, in: whole, &record)
         return nil
+    }
+
+    /// Of a leaderboard and its levels. An upper bound while a level is only on disk.
+    func byteCount(of whole: Leaderboard) -> Int {
+        var total = 0
+        for number in [whole.number] + shard.levelNumbers(of: whole) {
+            switch shard.leaderboards[number] {
+            case .resident(let leaderboard): total += leaderboard.awake?.members.attachedPieces?.byteCount ?? 0
+            case .stored(let stored): total += stored.size.storedBytes
+            case nil: break
+            }
+        }
+        return total
     }
 
     private func existingLeaderboards(_ whole: Leaderboard, _ levels: [LevelKey]) -> [Leaderboard] {
@@ -135,7 +151,11 @@ extension Leaderboard {
 
 extension Attachments: ShardComponent {
     static var storage: [ComponentStorage] {
-        [.notes(["6": RankingTag.self, "7": AttachmentLink.self, "8": StagedPart.self])]
+        [
+            .notes([
+                "6": RankingTag.self, "7": AttachmentLink.self, "8": StagedPart.self, "\u{FA}": AttachmentSweep.self,
+            ])
+        ]
     }
     static let payer = Payer.player
 

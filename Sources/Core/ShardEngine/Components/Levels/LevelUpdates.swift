@@ -1,8 +1,8 @@
 import Leaderboards
 import ShardModel
 
-/// Tells the levels that all-time was turned off or on, since each counts its own entries. Other changes of the
-/// definition can wait for a level's next score.
+/// Tells the levels that all-time was turned off or on, since each counts its own entries, and how long attachments are
+/// kept. Other changes of the definition can wait for a level's next score.
 struct LevelUpdates: TimedWork {
     let shard: Shard
 
@@ -11,7 +11,9 @@ struct LevelUpdates: TimedWork {
     /// Call this after a definition has changed.
     func start(in whole: Leaderboard, after old: LeaderboardDefinition, _ record: inout RecordBuilder) {
         let changed = old.contest.rankingsOff.symmetricDifference(whole.form.rankingsOff)
-        if whole.form.hasLevels, changed.contains(.allTime) { shard.setNote(Self.note, [], in: whole, &record) }
+        guard changed.contains(.allTime) || old.expiry.attachmentDays != whole.form.definition.expiry.attachmentDays
+        else { return }
+        if whole.form.hasLevels { shard.setNote(Self.note, [], in: whole, &record) }
     }
 
     static func due(in whole: Leaderboard) -> Due? { Due(nowIf: isPending(in: whole), in: whole) }
@@ -26,12 +28,14 @@ struct LevelUpdates: TimedWork {
 
     func step(in whole: Leaderboard, into record: inout RecordBuilder) -> Int {
         guard Self.isPending(in: whole), shard.missingLevels(of: whole).isEmpty else { return 0 }
-        let off = whole.form.rankingsOff.intersection(.allTime)
+        let (off, days) = (whole.form.rankingsOff.intersection(.allTime), whole.form.definition.expiry.attachmentDays)
         for level in shard.levelNumbers(of: whole).lazy.map(shard.residentLeaderboard)
-        where level.kind == .level && level.form.rankingsOff != off {
+        where level.kind == .level
+            && (level.form.rankingsOff != off || level.form.definition.expiry.attachmentDays != days)
+        {
             guard record.hasRoomForDueWork else { return 1 }
             var definition = level.definition
-            definition.contest.rankingsOff = off
+            (definition.contest.rankingsOff, definition.expiry.attachmentDays) = (off, days)
             shard.redefine(level, definition, into: &record)
             record.work += 4
         }

@@ -235,6 +235,7 @@ package struct EventDecoder: Sendable {
         case .clearedEntries: _ = try ClearedEntriesOperation(from: &reader)
         case .cleanUp: _ = try CleanupOperation(from: &reader)
         case .run: _ = try RunOperation(from: &reader)
+        case .detach: _ = try DetachOperation(from: &reader)
         case .unchangedRun: _ = try UnchangedRunOperation(from: &reader)
         case .dropRuns: _ = try DropRunsOperation(from: &reader)
         case .contacts: _ = try ContactsOperation(from: &reader)

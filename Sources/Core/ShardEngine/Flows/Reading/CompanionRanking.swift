@@ -28,6 +28,7 @@ package struct CompanionRanking: Sendable {
             if let board = view.board { add(companions, in: board, view, metadata: metadata) }
             page.entries.removeSubrange(indices.count...)
             if view.standingsColumn == nil { leaderboard.addDisplay(to: &page.entries) }
+            shard.attachments.addOrigins(to: &page.entries, of: view, in: leaderboard, now: now)
         }
     }
 

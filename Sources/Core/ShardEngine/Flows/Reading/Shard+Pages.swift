@@ -53,6 +53,7 @@ extension Shard {
         describe(view, of: leaderboard, in: &page, now: now)
         view.fill(&page.entries, range, metadata: metadata)
         if view.standingsColumn == nil { leaderboard.addDisplay(to: &page.entries) }
+        attachments.addOrigins(to: &page.entries, of: view, in: leaderboard, now: now)
     }
 
     /// The entries of some users; nil for users without one, and for hidden ones.
@@ -73,6 +74,7 @@ extension Shard {
                 slot, rank: view.ranking(in: board).rank(of: slot, in: board), metadata, in: board)
             if view.isDueSnapshot { entry.reduceToSnapshot() }
             if view.standingsColumn == nil { entry.display = leaderboard.form.definition.display(of: entry.score) }
+            if leaderboard.form.hasRunRule { attachments.addOrigin(to: &entry, of: view, in: leaderboard, now: now) }
             return entry
         }
         return (entries, view.total, view.season)

@@ -152,6 +152,7 @@ extension Shard {
         case .postponeExpiry: apply(try prepare(PostponeExpiryOperation(from: &reader), load))
         case .cleanUp: apply(try prepare(CleanupOperation(from: &reader), load))
         case .run: apply(try prepare(RunOperation(from: &reader), load))
+        case .detach: apply(try prepare(DetachOperation(from: &reader), load))
         case .unchangedRun: apply(try prepare(UnchangedRunOperation(from: &reader), load))
         case .dropRuns: apply(try prepare(DropRunsOperation(from: &reader), load))
         case .contacts: apply(try prepare(ContactsOperation(from: &reader), load))

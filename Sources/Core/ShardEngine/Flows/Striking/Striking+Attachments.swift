@@ -49,7 +49,8 @@ extension Striking {
         let rankings = heirs.filter { $0.number == first.number && $0.link.digest == first.link.digest }.map(\.ranking)
         let operation = AttachOperation(
             leaderboard: whole.number, user: user, upload: upload, rest: rest,
-            targets: [AttachOperation.Target(leaderboard: first.number, rankings: rankings)])
+            targets: [AttachOperation.Target(leaderboard: first.number, rankings: rankings)],
+            origin: first.link.origin)
         guard shard.attachments.apply(shard.log(operation, into: &record)) else {
             preconditionFailure("the entries were just found")
         }

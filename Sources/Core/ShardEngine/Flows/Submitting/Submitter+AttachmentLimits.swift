@@ -51,14 +51,6 @@ extension Submitter {
 
     /// With those that waiting runs have reserved. An upper bound while a level is only on disk.
     func attachmentBytes(of whole: Leaderboard) -> Int {
-        var total = whole.runTally.reserved.attachmentBytes
-        for number in [whole.number] + shard.levelNumbers(of: whole) {
-            switch shard.leaderboards[number] {
-            case .resident(let leaderboard): total += leaderboard.awake?.members.attachedPieces?.byteCount ?? 0
-            case .stored(let stored): total += stored.size.storedBytes
-            case nil: break
-            }
-        }
-        return total
+        whole.runTally.reserved.attachmentBytes + shard.attachments.byteCount(of: whole)
     }
 }

@@ -180,6 +180,7 @@ extension Board {
         (entry.name, entry.memberCount) = (nil, nil)
         if entry.details != nil { entry.details = nil }
         if entry.display != nil { entry.display = nil }
+        if entry.origin != nil { entry.origin = nil }
         entry.metadata = hasMetadata ? metadata(of: slot) : nil
         Components.complete(&entry, at: slot, of: self)
     }

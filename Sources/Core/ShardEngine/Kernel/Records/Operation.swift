@@ -77,6 +77,7 @@ enum OperationTag: UInt8 {
     case unchangedRun = 126
     case conclude = 127
     case clearedEntries = 128
+    case detach = 132
 }
 
 /// An operation that a record holds as its tag, followed by what `write` writes.

@@ -62,8 +62,8 @@ struct RunTicketTests {
         let (shard, earlier) = try (project.shard(of: project.board), project.now.advanced(by: .seconds(-600)))
         var record = shard.makeRecord(at: earlier)
         let random = [UInt64](repeating: 2, count: RunTickets.randomCount)
-        let issued = try shard.tickets.issue(
-            to: TestProject.ann, attributes: [], in: project.board, random: random, into: &record)
+        let issued = try shard.verifying.start(
+            runOf: TestProject.ann, attributes: [], build: nil, in: project.board, random: random, into: &record)
         let bytes = Cryptography.bytes(ofBase64URL: issued.text) ?? []
         #expect(try Ticket.decode(bytes.dropLast(Ticket.signatureByteCount)).startedAt == earlier)
     }
@@ -128,7 +128,8 @@ extension TestProject {
     fileprivate func issueTicket(_ number: UInt64) throws -> String {
         let random = [UInt64](repeating: number, count: RunTickets.randomCount)
         return try change(board) {
-            try $0.tickets.issue(to: Self.ann, attributes: [], in: board, random: random, into: &$1).text
+            try $0.verifying.start(runOf: Self.ann, attributes: [], build: nil, in: board, random: random, into: &$1)
+                .text
         }
     }
 

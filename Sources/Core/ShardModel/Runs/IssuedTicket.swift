@@ -13,6 +13,9 @@ package struct IssuedTicket: Hashable, Sendable, FieldCoded {
         (self.text, self.seed, self.expiresAt) = (text, seed, expiresAt)
     }
 
+    /// Precedes the level that a ticket's text names, if the shard has chosen that. Base64 of its attribute follows.
+    package static let levelMark: Character = "."
+
     /// Leaves room for longer formats.
     package static let textByteCountMax = 512
 

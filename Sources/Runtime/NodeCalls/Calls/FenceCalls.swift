@@ -52,11 +52,13 @@ struct SessionChange<Change: LeaderboardChange>: LeaderboardChange {
 
     let generation: Int?
     let sender: Sender?
-    let change: Change
+    var change: Change
 
     var key: LeaderboardKey { change.key }
 
     func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] { change.missing(in: shard, at: now) }
+
+    mutating func drawSeed(from random: () -> UInt64) { change.drawSeed(from: random) }
 
     func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> Answer {
         try change.checkFences(of: shard, generation: generation, at: record.time)

@@ -3,21 +3,25 @@ package import ShardEngine
 package import ShardModel
 
 /// Issues a ticket. It isn't a question, because only the owner has the current keys and clock.
-package struct StartRunRequest: LeaderboardChange, Hashable, FieldCoded {
+package struct StartRunRequest: LeaderboardChange, Hashable {
     package static let operation: PeerOperation = "start-run"
 
     package var key: LeaderboardKey
     package var user: [UInt8]
     /// As in `Submission`.
     package var attributes: [UInt8]
+    /// Needs log revision 4.
+    package var build: String?
     private var random: [UInt64] = []
 
     package init(_ key: LeaderboardKey, user: [UInt8], attributes: [UInt8]) {
         (self.key, self.user, self.attributes) = (key, user, attributes)
     }
 
+    package var writtenPlayers: [[UInt8]] { [user] }
+
     package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] {
-        shard.missing(for: key, withLevels: false)
+        shard.tournaments.missing(for: key, player: user)
     }
 
     package mutating func drawSeed(from random: () -> UInt64) {
@@ -25,8 +29,19 @@ package struct StartRunRequest: LeaderboardChange, Hashable, FieldCoded {
     }
 
     package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> IssuedTicket {
-        try shard.tickets.issue(to: user, attributes: attributes, in: key, random: random, into: &record)
+        try shard.verifying.start(
+            runOf: user, attributes: attributes, build: build, in: key, random: random, into: &record)
     }
 
-    package static let layout = Layout(Self.init, .value(\.key), .bytes(\.user), .bytes(\.attributes))
+    package func write(to writer: inout ByteWriter) {
+        key.write(to: &writer)
+        writer.writeRun(user)
+        writer.writeRun(attributes)
+        if let build { writer.writeRun(build) }
+    }
+
+    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        self.init(try reader.readValue(), user: try reader.readArray(), attributes: try reader.readArray())
+        if !reader.isAtEnd { build = try reader.readString() }
+    }
 }

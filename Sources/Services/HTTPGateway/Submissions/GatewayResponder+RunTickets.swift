@@ -27,9 +27,11 @@ extension GatewayResponder {
         if let denial = caller.denial(of: start, in: batch) { throw Problem(denial) }
         if let problem = CallerFilter(gatekeeper, caller)?.problem(with: start, in: batch) { throw problem }
         if let problem = try await problem(withValuesOf: start, in: batch, by: caller) { throw problem }
-        let request = StartRunRequest(
+        var request = StartRunRequest(
             key, user: Array(batch.text(start.user)), attributes: Array(batch.text(start.attributes)))
-        let ticket = try await service.apply(request).value
+        let isCurrent = service.clusterSupports(revision: 4)
+        if isCurrent { request.build = batch.terms(of: start).build }
+        let ticket = isCurrent ? try await applyForPlayer(request, inquiry) : try await service.apply(request).value
         return answer(json: [
             "ticket": .string(ticket.text), "seed": .string(ticket.seed),
             "expires_at": .string(ticket.expiresAt.description),

@@ -25,13 +25,13 @@ struct SubmissionReader {
         }
     }
 
-    /// Reads the body that starts a run: the `user` and `dimensions` of its future score.
+    /// Reads the body that starts a run: the `user`, `dimensions` and `build` of its future score.
     func readStart(_ bytes: UnsafeRawBufferPointer, into batch: inout SubmissionBatch) throws(JSONError) -> Submission {
         var (scanner, submission, seen, isFirst) = (JSONScanner(bytes), Submission(), UInt16(0), true)
         try scanner.beginObject()
         while let name = try scanner.nextName(&isFirst) {
-            guard let field = Field(name), field == .user || field == .dimensions else {
-                throw JSONError(.unknownField, at: name.string, "A run starts with only user and dimensions.")
+            guard let field = Field(name), field == .user || field == .dimensions || field == .build else {
+                throw JSONError(.unknownField, at: name.string, "A run starts with only user, dimensions and build.")
             }
             guard seen & field.bit == 0 else {
                 throw JSONError(.duplicateField, at: field.name, "The field occurs twice.")
@@ -42,6 +42,10 @@ struct SubmissionReader {
                     submission.user = try user(scanner.string(), &batch)
                 } else if scanner.isAtNull() {
                     try scanner.null()
+                } else if field == .build {
+                    var terms = SubmissionTerms()
+                    terms.build = try build(scanner.string())
+                    submission.terms = batch.append(terms.encoded)
                 } else {
                     submission.attributes = try dimensions(&scanner, &batch)
                 }
@@ -126,6 +130,7 @@ struct SubmissionReader {
         }
         try require(.leaderboard, seen)
         try require(.user, seen)
+        if given & Field.run.bit != 0 { batch.addLevel(ofTicketTo: &submission) }
         if given & Field.age.bit != 0, submission.at != nil {
             throw JSONError(.invalidValue, at: "age_ms", "Give either at or age_ms.")
         }
@@ -342,7 +347,7 @@ extension SubmissionBatch {
     }
 
     /// Whether the name at `place` already occurs among the pairs that begin at `start`.
-    fileprivate func hasAttribute(_ place: Int, from start: Int) -> Bool {
+    func hasAttribute(_ place: Int, from start: Int) -> Bool {
         let name = bytes[place...]
         var offset = start
         while offset < place {

@@ -175,13 +175,15 @@ extension Leaderboard {
     }
 
     /// Throws if a score names an unknown dimension, or a value that is neither allowed nor a declared level.
-    func check(attributes: UnsafeRawBufferPointer, allowingUnlisted: Bool = false)
+    func check(attributes: UnsafeRawBufferPointer, allowingUnlisted: Bool = false, allowingAnyLevel: Bool = false)
         throws(Refusal)
     {
         var (isUnknown, isUnlisted) = (false, false)
         let isWellFormed = forEachAttribute(in: attributes) { name, value in
             if let dimension = form.dimension(named: name) {
-                if !form.allows(value, dimension: dimension), !isDeclared(value, dimension: dimension) {
+                if !form.allows(value, dimension: dimension), !isDeclared(value, dimension: dimension),
+                    !allowingAnyLevel || form.playerDimensions.contains(dimension)
+                {
                     isUnlisted = true
                 }
             } else {

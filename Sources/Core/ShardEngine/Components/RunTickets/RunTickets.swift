@@ -1,6 +1,6 @@
 import Cryptography
 package import Leaderboards
-package import ShardModel
+import ShardModel
 
 /// Issues the tickets of runs, and lets each count once. Only used tickets are stored, without their players.
 ///
@@ -9,7 +9,7 @@ package import ShardModel
 package struct RunTickets {
     let shard: Shard
 
-    /// How many random numbers `issue` needs: an id and two keys of 256 bits.
+    /// How many random numbers a ticket needs: an id and two keys of 256 bits.
     package static let randomCount = 9
     /// Allows for a game that rounds its times up, and for the clock of a new owner.
     private static let toleranceSeconds = 1.0
@@ -25,33 +25,27 @@ package struct RunTickets {
         }
     }
 
-    /// Logs nothing, unless the record that should have stored the keys was full.
-    package func issue(
-        to user: [UInt8], attributes: [UInt8], in key: LeaderboardKey, random: [UInt64],
-        into record: inout RecordBuilder
-    ) throws(Refusal) -> IssuedTicket {
-        precondition(random.count == Self.randomCount)
-        let whole = try shard.resident(key, at: record.time)
-        guard whole.kind == .leaderboard, let rule = whole.form.definition.contest.runs else {
-            throw .objection(.noRuns)
+    /// Refuses now what would refuse the score, so that nobody plays in vain. Returns when the run starts.
+    func start(on attributes: UnsafeRawBufferPointer, in whole: Leaderboard, _ record: borrowing RecordBuilder)
+        throws(Refusal) -> Timestamp
+    {
+        let levels = whole.levels(of: attributes)
+        for level in levels where whole.storedLevel(level.value, of: level.dimension)?.settings?.isRetired == true {
+            throw .objection(.levelRetired)
         }
-        let levels = try attributes.withBytes { bytes throws(Refusal) in try playableLevels(bytes, of: whole) }
-        let now = whole.time(at: record.time)
-        let season = seedSeason(of: whole, at: now)
-        if rule.seed == .season, season?.closesAt ?? now <= now { throw .unknownSeason }
-
-        var unused = random.dropFirst()
-        storeKeys(of: key, random: { unused.removeFirst() }, into: &record)
-        let end = min(now.advanced(by: .seconds(rule.ticketSeconds)), season?.closesAt ?? .never)
         // While the shard's time waits for a clock that went back, a ticket of that time would never age.
-        var start = whole.time(at: record.clockTime)
-        if let season { start = max(start, season.start) }
-        if let clear = lastClear(of: levels, in: whole) { start = max(start, clear) }
-        var ticket = Ticket(id: random[0], startedAt: start, expiresAt: end)
-        guard let text = user.withUnsafeBytes({ ticket.sign(for: $0, on: levels, season: season?.name, in: whole) })
-        else { throw .objection(.busy) }
-        return IssuedTicket(text: text, seed: ticket.seed, expiresAt: end)
+        let now = whole.time(at: record.clockTime)
+        return max(now, lastClear(of: levels, in: whole) ?? now)
     }
+
+    /// The season to which a ticket's run belongs. Nil if it counts wherever it ends.
+    func season(at time: Timestamp, hasUsedAttempt: Bool, in whole: Leaderboard) -> PlayedSeason? {
+        let contest = whole.form.definition.contest
+        return PlayedSeason(
+            of: contest.runs?.window ?? (hasUsedAttempt ? contest.tournament?.window : nil), at: time, in: whole)
+    }
+
+    func isUsed(_ ticket: Ticket, in whole: Leaderboard) -> Bool { whole.members.notes[TicketNote.used(ticket)] != nil }
 
     /// Checks a score's ticket without using it up, and dates the score within the run. Nil if it has and needs none.
     @inline(never)
@@ -64,30 +58,34 @@ package struct RunTickets {
             return nil
         }
         guard let rule = whole.form.definition.contest.runs else { throw .objection(.noRuns) }
-        let (text, now) = (String(decoding: bytes, as: UTF8.self), whole.time(at: time))
+        let text = String(decoding: bytes.prefix { $0 != IssuedTicket.levelMark.asciiValue }, as: UTF8.self)
+        let (now, build) = (whole.time(at: time), SubmissionTerms(checked: operation.terms).build)
         // Calendars get no arbitrary time, although the signature can only be checked with the season.
         guard let decoded = Cryptography.bytes(ofBase64URL: text),
             var ticket = try? Ticket.decode(decoded.dropLast(Ticket.signatureByteCount)),
             ticket.startedAt.milliseconds >= 0, ticket.startedAt <= now.advanced(by: shard.settings.futureTolerance)
         else { throw .objection(.runInvalid) }
-        let (season, levels) = (seedSeason(of: whole, at: ticket.startedAt), whole.levels(of: operation.attributes))
+        let season = season(at: ticket.startedAt, hasUsedAttempt: ticket.hasUsedAttempt, in: whole)
+        let (seeded, levels) = (rule.seed == .season ? season?.name : nil, whole.levels(of: operation.attributes))
         guard rule.seed == .fresh || season != nil,
-            let expected = ticket.sign(for: operation.user, on: levels, season: season?.name, in: whole),
+            let expected = ticket.sign(for: operation.user, on: levels, build: build, season: seeded, in: whole),
             MAC.secret(expected, matches: text)
         else { throw .objection(.runInvalid) }
         guard now < min(ticket.expiresAt, season?.closesAt ?? .never) else { throw .objection(.runExpired) }
-        guard whole.members.notes[TicketNote.used(ticket)] == nil else { throw .objection(.runUsed) }
+        if isUsed(ticket, in: whole) { throw .objection(.runUsed) }
         // The run was played on the level's former layout.
         if let clear = lastClear(of: levels, in: whole), ticket.startedAt < clear { throw .objection(.levelCleared) }
 
-        let ageSeconds = Double(max(0, now.milliseconds - ticket.startedAt.milliseconds)) / 1000 + Self.toleranceSeconds
+        let allowance = Self.toleranceSeconds + Double(rule.options.penaltySeconds)
+        let ageSeconds = Double(max(0, now.milliseconds - ticket.startedAt.milliseconds)) / 1000 + allowance
         for column in 0..<operation.score.count {
             guard let units = whole.form.definition.notations[column]?.format?.unitsPerSecond else { continue }
             if operation.score.value(column).double > ageSeconds * units { throw .objection(.runTooFast) }
         }
         try share(of: operation, in: whole, at: time)?.require(Self.growth, keepingReserve: false)
         try whole.account?.require(Self.growth)
-        operation.at = min(max(operation.at, ticket.startedAt), season?.lastInstant ?? .never)
+        ticket.lastInstant = season?.lastInstant ?? .never
+        operation.at = min(max(operation.at, ticket.startedAt), ticket.lastInstant)
         return ticket
     }
 
@@ -113,38 +111,9 @@ package struct RunTickets {
         shard.quotas.share(of: operation.user, from: operation.network, in: whole, at: time)
     }
 
-    /// Refuses now what would refuse the score, so that nobody plays in vain.
-    private func playableLevels(_ attributes: UnsafeRawBufferPointer, of whole: Leaderboard) throws(Refusal)
-        -> [LevelKey]
-    {
-        try whole.check(attributes: attributes)
-        try whole.checkLevelsForPlayers(attributes)
-        let levels = whole.levels(of: attributes)
-        for level in levels where whole.storedLevel(level.value, of: level.dimension)?.settings?.isRetired == true {
-            throw .objection(.levelRetired)
-        }
-        return levels
-    }
-
     private func lastClear(of levels: [LevelKey], in whole: Leaderboard) -> Timestamp? {
         guard whole.hasManagedLevels else { return nil }
         return levels.compactMap { whole.storedLevel($0.value, of: $0.dimension)?.clears.last?.time(in: whole) }.max()
-    }
-
-    /// Nil if seeds are fresh, or the window has no season at that time.
-    private func seedSeason(of whole: Leaderboard, at time: Timestamp)
-        -> (name: SeasonName, start: Timestamp, lastInstant: Timestamp, closesAt: Timestamp)?
-    {
-        guard let name = whole.form.definition.contest.runs?.window,
-            let window = whole.form.definition.windows.first(where: { $0.name == name }),
-            let season = whole.season(of: window, at: time), season.contains(time)
-        else { return nil }
-        let slot = whole.index(ofSeasonAt: time, window: name).map { whole.seasons[$0] }
-        // The slot of a backfill closes after the grace period.
-        let closesAt = min(window.closing(of: season) ?? .never, slot?.closesAt ?? .never)
-        let lastInstant = Timestamp(milliseconds: (season.end ?? .never).milliseconds - 1)
-        let id = SeasonName(window: name, id: season.id)
-        return (id, season.start, lastInstant, slot?.isClosed == true ? time : closesAt)
     }
 
     private func revokeAll(in whole: Leaderboard, _ record: inout RecordBuilder) {

@@ -6,15 +6,17 @@ import ShardModel
 ///
 /// Its text is the Base64 of its layout and a signature. The signature also covers the leaderboard, the player, the level
 /// and the seed, which the shard derives again from the score.
-struct Ticket: FieldCoded {
+struct Ticket: Equatable {
     let id: UInt64
     let startedAt: Timestamp
     let expiresAt: Timestamp
+    /// Whether the signature covers a build. These two need log revision 4.
+    var hasBuild = false
+    var hasUsedAttempt = false
     /// 32 hex digits.
     var seed = ""
-
-    static let layout = Layout(
-        { Self(id: $0, startedAt: $1, expiresAt: $2) }, .fixed(\.id), .time(\.startedAt), .time(\.expiresAt))
+    /// Of the season that the run belongs to, wherever it ends.
+    var lastInstant = Timestamp.never
 
     /// Leaves no spare bits in the text.
     static let signatureByteCount = 18
@@ -23,7 +25,8 @@ struct Ticket: FieldCoded {
     ///
     /// - Parameter season: nil for a fresh seed
     mutating func sign(
-        for user: UnsafeRawBufferPointer, on levels: [LevelKey], season: SeasonName?, in whole: Leaderboard
+        for user: UnsafeRawBufferPointer, on levels: [LevelKey], build: String?, season: SeasonName?,
+        in whole: Leaderboard
     ) -> String? {
         let notes = whole.members.notes
         guard let seedKey = notes[TicketNote.seedKey], let signingKey = notes[TicketNote.signingKey] else { return nil }
@@ -38,7 +41,28 @@ struct Ticket: FieldCoded {
         for dimension in whole.form.definition.dimensions {
             signed.writeRuns(levels.filter { $0.dimension == dimension }.map(\.value))
         }
+        if hasBuild { signed.writeRun(build ?? "") }
         return base64URL(encoded + HMAC.code(of: signed.bytes, key: signingKey).bytes.prefix(Self.signatureByteCount))
+    }
+}
+
+/// Its id and times. Three bytes follow if it has a build (1) or has used an attempt (2): the sum of these, and zeros.
+extension Ticket: ByteCoded {
+    func write(to writer: inout ByteWriter) {
+        writer.write(id)
+        writer.write(startedAt.milliseconds)
+        writer.write(expiresAt.milliseconds)
+        guard hasBuild || hasUsedAttempt else { return }
+        writer.write(UInt8((hasBuild ? 1 : 0) | (hasUsedAttempt ? 2 : 0)))
+        writer.write(UInt16(0))
+    }
+
+    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        self.init(id: try reader.read(), startedAt: try reader.readTime(), expiresAt: try reader.readTime())
+        if reader.isAtEnd { return }
+        let flags: UInt8 = try reader.read()
+        _ = try reader.read(UInt16.self)
+        (hasBuild, hasUsedAttempt) = (flags & 1 != 0, flags & 2 != 0)
     }
 }
 

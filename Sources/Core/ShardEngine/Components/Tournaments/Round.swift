@@ -42,30 +42,69 @@ struct Round {
         self.rules = rules
     }
 
+    /// The round of a score. With a ticket that belongs to a season, that is its last moment once it is over.
+    init(of leaderboard: Leaderboard, at time: Timestamp, ticket: Ticket?) throws(Refusal) {
+        try self.init(of: leaderboard, at: min(leaderboard.time(at: time), ticket?.lastInstant ?? .never))
+    }
+
     var note: SeasonNote { SeasonNote(window: rules.window, season: season.id) }
     var field: Field { leaderboard[note.field] ?? Field() }
 
     /// Nil if the user hasn't joined this season.
     func seat(of user: [UInt8]) -> Seat? {
-        leaderboard[Note.seat(of: user)].flatMap { $0.season == season.id ? $0 : nil }
+        leaderboard[Note.seat(of: user)].flatMap { ([$0] + $0.earlier).first { $0.season == season.id } }
     }
 
-    /// The seat after one more attempt.
-    func seat(for operation: SubmissionOperation) throws(Refusal) -> Seating {
-        let user = Array(operation.user)
-        let old = seat(of: user)
-        guard season.start <= now, now < rules.endOfPlay(in: season, joinedAt: old?.joinedAt),
-            season.contains(operation.at), operation.lateSeason(of: rules.window) == nil
-        else { throw .objection(.tournamentClosed) }
-        if old == nil, rules.needsJoining { throw .objection(.notJoined) }
-        var match: [UInt8]?
-        _ = forEachAttribute(in: operation.attributes) { name, value in
-            if name.elementsEqual((rules.match ?? "").utf8) { match = Array(value) }
+    /// The seat after a score, which uses an attempt unless its ticket has.
+    func seat(for operation: SubmissionOperation, ticket: Ticket?) throws(Refusal) -> Seating {
+        guard season.contains(operation.at), operation.lateSeason(of: rules.window) == nil else {
+            throw .objection(.tournamentClosed)
         }
+        return try seat(
+            for: Array(operation.user), attributes: Array(operation.attributes),
+            usingAttempt: ticket?.hasUsedAttempt != true)
+    }
+
+    func seat(for user: [UInt8], attributes: [UInt8], usingAttempt: Bool = true) throws(Refusal) -> Seating {
+        let old = seat(of: user)
+        guard season.start <= now, now < rules.endOfPlay(in: season, joinedAt: old?.joinedAt) else {
+            throw .objection(.tournamentClosed)
+        }
+        if old == nil, rules.needsJoining { throw .objection(.notJoined) }
+        let match = attributes.withUnsafeBytes { attribute(rules.match, in: $0) }
         var seating = if let old { Seating(seat: old) } else { try newSeat(for: user, match: match) }
+        // A run that has used its attempt was promised its seat.
+        guard usingAttempt || seating.isNew else { return seating }
         if attemptsLeft(seating.seat) == 0 { throw .objection(.noAttemptsLeft) }
+        if seating.seat.isReleased { try requireRoom(for: 1) }
         seating.seat.usedAttempts += 1
         return seating
+    }
+
+    /// Until when the score of a run that starts now is taken. A season's own end doesn't limit that: the run counts in
+    /// its grace period, or in the next one.
+    ///
+    /// - Parameter taken: the player's seat, if starting has used an attempt
+    func deadline(forRunOf user: [UInt8], seat taken: Seat?) throws(Refusal) -> Timestamp {
+        let seat = taken ?? seat(of: user)
+        let end = rules.endOfPlay(in: season, joinedAt: seat?.joinedAt)
+        guard now < end else { throw .objection(.tournamentClosed) }
+        if taken == nil, seat.flatMap(attemptsLeft) == 0 { throw .objection(.noAttemptsLeft) }
+        let last = seat == nil && !rules.needsJoining ? rules.endOfJoining(season) : end
+        guard now < last else { throw .objection(.joiningClosed) }
+        let isBound = taken != nil || leaderboard.form.definition.contest.runs?.window == rules.window
+        let goesOn = isBound || leaderboard.season(of: window, at: last)?.contains(last) == true
+        return last == season.end && goesOn && !rules.closesAfterDuration ? .never : last
+    }
+
+    /// Whether a run with a ticket may still count in the season of an earlier seat.
+    func takesRuns(of seat: Seat) -> Bool {
+        guard let rule = leaderboard.form.definition.contest.runs,
+            rule.window != nil || rule.options.usesAttemptAtStart,
+            let season = PlayedSeason(of: rules.window, at: seat.seasonStart, in: leaderboard)
+        else { return false }
+        let slot = leaderboard.index(ofSeason: seat.season, window: rules.window).map { leaderboard.seasons[$0] }
+        return slot.map { !$0.isClosed } ?? (now < season.closesAt)
     }
 
     /// - Parameter match: their value of the matching dimension; nil for the one that they had before
@@ -73,7 +112,7 @@ struct Round {
         guard now < rules.endOfJoining(season) else { throw .objection(.joiningClosed) }
         try requireRoom(for: 1)
         // The new seat would fix their league without the run.
-        if rules.leagues != nil, let last = leaderboard[Note.seat(of: user)],
+        if rules.leagues != nil, let last = leaderboard[Note.seat(of: user)], last.seasonStart < season.start,
             leaderboard.awaitsRun(of: user, inSeason: last.season, of: rules.window)
         {
             throw .objection(.seasonNotFinal)
@@ -130,7 +169,9 @@ struct Round {
 
     /// How a user's last season moves them, until they have a seat in this one. Nil if they stay.
     private func move(of user: [UInt8]) -> (season: SeasonNote, move: LeagueMove)? {
-        guard rules.leagues != nil, let last = leaderboard[Note.seat(of: user)] else { return nil }
+        guard rules.leagues != nil, let last = leaderboard[Note.seat(of: user)], last.seasonStart < season.start else {
+            return nil
+        }
         let next = league(of: user, after: last)
         if next == last.league { return nil }
         return (SeasonNote(window: rules.window, season: last.season), LeagueMove(league: next))

@@ -14,6 +14,12 @@ struct Seat {
     var cohort: Int?
     var usedAttempts = 0
     var extraAttempts = 0
+    /// Whether `Field` has stopped counting it, because none of the player's runs was accepted.
+    var isReleased = false
+    /// The last one for which an attempt was used.
+    var ticket: Ticket?
+    /// The seat of the season before, if a run could still count in that when this one was taken.
+    var earlier: [Seat] = []
 }
 
 /// The league to which a season has moved a player.
@@ -48,6 +54,11 @@ extension Seat: ByteCoded {
         writer.writeOptional(count: cohort)
         writer.writeCount(usedAttempts)
         writer.writeCount(extraAttempts)
+        // The rest needs log revision 4.
+        guard isReleased || ticket != nil || !earlier.isEmpty else { return }
+        writer.write(flag: isReleased)
+        writer.writeRun(ticket?.encoded ?? [])
+        earlier.first?.write(to: &writer)
     }
 
     init(from reader: inout ByteReader) throws(ByteReader.Problem) {
@@ -58,6 +69,10 @@ extension Seat: ByteCoded {
         cohort = try reader.readOptionalCount()
         usedAttempts = try reader.readCount()
         extraAttempts = try reader.readCount()
+        if reader.isAtEnd { return }
+        isReleased = try reader.readFlag()
+        if case let bytes = try reader.readArray(), !bytes.isEmpty { ticket = try Ticket.decode(bytes) }
+        if !reader.isAtEnd { earlier = [try Seat(from: &reader)] }
     }
 }
 

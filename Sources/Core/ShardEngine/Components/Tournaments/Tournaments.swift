@@ -49,17 +49,62 @@ package struct Tournaments {
 
     /// Enters a score as an attempt, in the player's cohort.
     func play(
-        _ operation: SubmissionOperation, in leaderboard: Leaderboard, into record: inout RecordBuilder,
+        _ operation: SubmissionOperation, ticket: Ticket?, in leaderboard: Leaderboard,
+        into record: inout RecordBuilder,
         entering enter: (inout SubmissionOperation, inout RecordBuilder) throws(Refusal) -> Void
     ) throws(Refusal) {
-        let round = try Round(of: leaderboard, at: leaderboard.time(at: record.time))
-        let seating = try round.seat(for: operation)
+        let round = try Round(of: leaderboard, at: record.time, ticket: ticket)
+        var seating = try round.seat(for: operation, ticket: ticket)
+        // The later seat would be lost, and with it the attempts that were used.
+        if !shard.mayWrite(revision: 4), ticket != nil,
+            leaderboard[Note.seat(of: Array(operation.user))].map({ round.season.start < $0.seasonStart }) == true
+        {
+            throw .objection(.tournamentClosed)
+        }
         try attributes(operation.attributes, inCohort: seating.seat.cohort).withBytes { attributes throws(Refusal) in
             var operation = operation
             operation.attributes = attributes
             try enter(&operation, &record)
         }
+        setReleased(false, &seating.seat, in: round, &record)
         store(seating, of: Array(operation.user), in: round, &record)
+    }
+
+    /// Uses an attempt for a run that has only started.
+    func start(
+        _ ticket: Ticket, with seating: Round.Seating, of user: [UInt8], in round: Round, _ record: inout RecordBuilder
+    ) throws(Refusal) {
+        var seating = seating
+        seating.seat.ticket = ticket
+        if seating.isNew {
+            try round.leaderboard.account?.require(Holdings(storedBytes: user.count + seating.seat.encoded.count))
+        }
+        setReleased(false, &seating.seat, in: round, &record)
+        store(seating, of: user, in: round, &record)
+    }
+
+    /// Call this after a run's verdict. A player who has neither an entry nor a waiting run leaves their place in a limited
+    /// field to others. Their attempts stay used, and a seat that they took by joining stays theirs.
+    func updateSeat(after run: Run, in whole: Leaderboard, _ record: inout RecordBuilder) {
+        guard whole.form.isTournament, shard.mayWrite(revision: 4), let round = try? Round(of: whole, at: run.at),
+            var seat = round.seat(of: run.user), whole[Note.uncountedSeat(of: run.user)]?.season != seat.season,
+            let index = whole.index(ofSeason: seat.season, window: round.rules.window), !whole.seasons[index].isClosed
+        else { return }
+        let isReleased =
+            round.rules.capacity != nil && !round.rules.needsJoining
+            && whole.storedEntry(of: run.user, in: whole.seasons[index].name) == nil
+            && !whole.awaitsRun(of: run.user, inSeason: seat.season, of: round.rules.window)
+        guard isReleased != seat.isReleased else { return }
+        setReleased(isReleased, &seat, in: round, &record)
+        store(Round.Seating(seat: seat), of: run.user, in: round, &record)
+    }
+
+    private func setReleased(_ isReleased: Bool, _ seat: inout Seat, in round: Round, _ record: inout RecordBuilder) {
+        guard seat.isReleased != isReleased else { return }
+        var field = round.field
+        field.playerCount = max(0, field.playerCount + (isReleased ? -1 : 1))
+        seat.isReleased = isReleased
+        shard.note(round.note.field, field, in: round.leaderboard, &record)
     }
 
     private func round(of key: LeaderboardKey, at now: Timestamp) throws(Refusal) -> Round {
@@ -82,7 +127,14 @@ package struct Tournaments {
         if let (last, move) = seating.move {
             shard.note(last.move(of: user), move, in: leaderboard, &record)
         }
-        shard.note(Note.seat(of: user), seating.seat, in: leaderboard, &record)
+        var latest = seating.seat
+        if var last = leaderboard[Note.seat(of: user)], last.season != latest.season, shard.mayWrite(revision: 4) {
+            last.earlier = []
+            let isLate = latest.seasonStart < last.seasonStart && round.takesRuns(of: latest)
+            if isLate { swap(&latest, &last) }
+            if isLate || round.takesRuns(of: last) { latest.earlier = [last] }
+        }
+        shard.note(Note.seat(of: user), latest, in: leaderboard, &record)
         guard seating.isNew else { return }
         var field = round.field
         if round.rules.capacity != nil, shard.bans.hasBan(on: user, in: leaderboard.key.project) {

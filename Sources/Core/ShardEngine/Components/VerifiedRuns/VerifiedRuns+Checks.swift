@@ -23,12 +23,15 @@ extension VerifiedRuns {
         let now = owner.time(at: record.time)
         if owner.kind.isLevel {
             guard let whole = shard.inMemory(shard.whole(of: owner.key)) else { return missingWhole(of: owner) != nil }
-            guard whole !== owner, whole.hasRunNotes, let own = whole.slot(named: slot.name), !own.isClosed else {
+            guard whole !== owner, whole.hasRunNotes || whole.form.hasRunRule, let own = whole.slot(named: slot.name),
+                !own.isClosed
+            else { return false }
+            if whole.closing(of: own) <= now { _ = postpones(own, of: whole, maySearch: false, into: &record) }
+            // Without runs that wait, a ticket may have put the closing off.
+            guard case let until = whole.overtime(of: own)?.until ?? whole.closing(of: own), now < until else {
                 return false
             }
-            if whole.closing(of: own) <= now { _ = postpones(own, of: whole, maySearch: false, into: &record) }
-            guard let overtime = whole.overtime(of: own), now < overtime.until else { return false }
-            setClosing(overtime.until, of: slot, in: owner, &record)
+            setClosing(until, of: slot, in: owner, &record)
             return true
         }
         guard owner.hasRunNotes, owner.kind == .leaderboard, !owner.isBackfill(slot) else { return false }
@@ -187,7 +190,7 @@ extension VerifiedRuns {
             && (try? stored.withOperation(in: whole) { $0.lateSeason(of: slot.window) == nil }) == true
     }
 
-    /// A level's leaderboard, if that is on disk and has waiting runs.
+    /// A level's leaderboard, if that is on disk and its seasons may wait for runs.
     private func missingWhole(of level: Leaderboard) -> MissingPiece? {
         guard shard.hasStored, case .leaderboard(let stored)? = shard.missingWhole(shard.whole(of: level.key)),
             stored.runBacklog != nil
@@ -206,7 +209,7 @@ extension VerifiedRuns {
         if whole.form.expires { whole.restartExpiryScan(at: record.time) }
     }
 
-    private func setClosing(
+    func setClosing(
         _ time: Timestamp, of slot: Leaderboard.SeasonSlot, in owner: Leaderboard, _ record: inout RecordBuilder
     ) {
         let operation = EndSeasonOperation(

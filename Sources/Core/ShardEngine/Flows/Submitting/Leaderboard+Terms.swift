@@ -6,8 +6,9 @@ extension Leaderboard {
     /// Throws if the build is refused or the condition doesn't hold.
     func checkTerms(of operation: SubmissionOperation) throws(Refusal) {
         let (terms, builds) = (SubmissionTerms(checked: operation.terms), form.definition.contest.builds)
-        if let build = terms.build, builds.refused.contains(build) { throw .objection(.buildRefused) }
-        if terms.build == nil, builds.isRequired { throw .objection(.buildRefused) }
+        if !operation.hasAdmittedBuild, terms.build.map(builds.refused.contains) ?? builds.isRequired {
+            throw .objection(.buildRefused)
+        }
         guard let condition = terms.condition else { return }
         if let window = condition.window, let season = operation.lateSeason(of: window) {
             throw .seasonClosed(window: window, season: season)

@@ -5,18 +5,20 @@ import ShardModel
 extension Submitter {
     @inline(__always)
     func checkDimensions(
-        of operation: SubmissionOperation, in leaderboard: Leaderboard, from origin: Origin, _ passage: Passage,
-        _ record: inout RecordBuilder
+        of operation: SubmissionOperation, in leaderboard: Leaderboard, from origin: Origin, hasTicket: Bool,
+        _ passage: Passage, _ record: inout RecordBuilder
     ) throws(Refusal) {
         if leaderboard.form.rankingsOff.contains(.scores), passage.isChecked {
             try requireLevel(of: operation, leaderboard)
         }
         if operation.attributes.isEmpty { return }
-        try leaderboard.check(attributes: operation.attributes, allowingUnlisted: !passage.isChecked)
+        // A ticket vouches for its levels, which could be played when the run started.
+        try leaderboard.check(
+            attributes: operation.attributes, allowingUnlisted: !passage.isChecked, allowingAnyLevel: hasTicket)
         guard leaderboard.form.hasLevels, passage.isChecked else { return }
-        if origin.offlineSecondsMax != nil { try leaderboard.checkLevelsForPlayers(operation.attributes) }
+        if origin.offlineSecondsMax != nil, !hasTicket { try leaderboard.checkLevelsForPlayers(operation.attributes) }
         try shard.levels.admit(operation, to: leaderboard, at: record.time) { [at = operation.at] in
-            leaderboard.stillCounts($0, at: at)
+            hasTicket || leaderboard.stillCounts($0, at: at)
         }
         shard.dimensionValues.makeRoom(for: operation.attributes, in: leaderboard, into: &record)
     }
@@ -166,12 +168,15 @@ extension Submitter {
     /// Throws what entering the score would, and adds its needs to those of its transaction.
     @inline(never)
     func rehearse(
-        _ operation: SubmissionOperation, in leaderboard: Leaderboard, _ share: StorageShare?, at time: Timestamp
+        _ operation: SubmissionOperation, _ ticket: Ticket?, in leaderboard: Leaderboard, _ share: StorageShare?,
+        at time: Timestamp
     )
         throws(Refusal) -> SubmissionOutcome
     {
         let now = leaderboard.time(at: time)
-        if leaderboard.form.isTournament { _ = try Round(of: leaderboard, at: now).seat(for: operation) }
+        if leaderboard.form.isTournament {
+            _ = try Round(of: leaderboard, at: time, ticket: ticket).seat(for: operation, ticket: ticket)
+        }
         for window in leaderboard.definition.windows where operation.lateSeason(of: window.name) == nil {
             guard let season = try shard.seasonToOpen(of: window, at: operation.at, in: leaderboard, now: now) else {
                 continue

@@ -58,7 +58,8 @@ package struct Submitter {
         }
         let now = leaderboard.time(at: record.time)
         var operation = try resolve(submission, in: bytes, for: leaderboard, from: origin, passage, now: now)
-        try checkDimensions(of: operation, in: leaderboard, from: origin, passage, &record)
+        let hasTicket = !submission.ticket.isEmpty
+        try checkDimensions(of: operation, in: leaderboard, from: origin, hasTicket: hasTicket, passage, &record)
         if operation.at < now, origin.offlineSecondsMax != nil, passage.isChecked {
             try checkClear(before: operation, in: leaderboard)
         }
@@ -67,6 +68,7 @@ package struct Submitter {
         let text = bytes[submission.ticket]
         let isRun = isRun(operation, ticket: text, in: leaderboard)
         let ticket = isRun ? try checkTicket(text, of: &operation, in: leaderboard, from: origin, passage, record) : nil
+        operation.hasAdmittedBuild = ticket?.hasBuild == true
         let lateSeasons = limitTime(of: &operation, from: origin, in: leaderboard, now: now)
         try lateSeasons.withBytes { lateSeasons throws(Refusal) in
             operation.lateSeasons = lateSeasons
@@ -74,7 +76,9 @@ package struct Submitter {
             let run = isRun ? try arrival(of: &operation, ticket, isVerified: isVerified, leaderboard, &record) : nil
 
             let share = try checkRoom(for: operation, in: leaderboard, passage, at: record.time)
-            if passage == .trial { return outcome = try rehearse(operation, in: leaderboard, share, at: record.time) }
+            if passage == .trial {
+                return outcome = try rehearse(operation, ticket, in: leaderboard, share, at: record.time)
+            }
 
             try enter(&operation, run, into: leaderboard, known: known, charging: share, passage, &outcome, &record)
             if let ticket { shard.tickets.spend(ticket, for: operation, in: leaderboard, into: &record) }
@@ -145,7 +149,8 @@ package struct Submitter {
         let start = operation.isDeferred ? nil : share?.meter
         defer { if let start { share?.charge(since: start, for: operation, in: leaderboard) } }
         if leaderboard.form.isTournament, !leaderboard.kind.isLevel, passage != .promised {
-            try shard.tournaments.play(operation, in: leaderboard, into: &record) { attempt, record throws(Refusal) in
+            try shard.tournaments.play(operation, ticket: run?.ticket, in: leaderboard, into: &record) {
+                attempt, record throws(Refusal) in
                 guard let run else {
                     return try shard.admit(&attempt, to: leaderboard, outcome: &outcome, into: &record)
                 }

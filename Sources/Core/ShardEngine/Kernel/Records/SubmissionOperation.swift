@@ -42,6 +42,8 @@ struct SubmissionOperation {
     var hasPassedTrial = false
     /// Whether it waits for a verdict, or has waited. Not logged.
     var isDeferred = false
+    /// Whether its build was checked when its run started or arrived. Not logged.
+    var hasAdmittedBuild = false
     /// Only for the limits that a trial checks, and not logged.
     var attachmentByteCount = 0
     /// See `SubmissionBatch.network`. Not logged.

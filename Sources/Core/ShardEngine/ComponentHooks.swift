@@ -136,7 +136,7 @@ extension Components: LeaderboardHooks {
     static func attachedPieces(of members: Members) -> (any AttachedPieces)? { members.attachedPieces }
 
     static func summarize(_ leaderboard: Leaderboard, in stored: inout StoredLeaderboard) {
-        (stored.reviews, stored.runBacklog) = (leaderboard.reviewSummary, leaderboard.runBacklog?.encoded)
+        (stored.reviews, stored.runBacklog) = (leaderboard.reviewSummary, leaderboard.storedBacklog?.encoded)
         stored.hasHeldResult = leaderboard.heldSeasons != nil
     }
 }

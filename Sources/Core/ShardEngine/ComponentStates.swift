@@ -16,6 +16,8 @@ struct ShardStates: ~Copyable {
     var reviews = Reviews.State()
     /// The leaderboards that may have waiting runs.
     var runs: Set<LeaderboardKey> = []
+    /// Those that have lately rejected one.
+    var rejections: Set<LeaderboardKey> = []
     /// Those that may have held results.
     var heldResults: Set<LeaderboardKey> = []
     var adoptions = Adoptions.State()

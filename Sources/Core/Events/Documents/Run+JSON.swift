@@ -26,5 +26,9 @@ extension JSONWriter {
         if let time = run.expiresAt { member("expires_at", time) }
         if let reason = run.reason { member("reason", reason) }
         if let time = run.decidedAt { member("decided_at", time) }
+        guard let outcome = run.outcome else { return }
+        name("windows")
+        array(outcome.windows) { $0.window($1) }
+        if !outcome.levels.isEmpty { levels(outcome.levels) }
     }
 }

@@ -53,6 +53,9 @@ package struct Run: Hashable, Sendable, FieldCoded {
     package var expiresAt: Timestamp?
     package var reason: String?
     package var decidedAt: Timestamp?
+    /// These two need log revision 4.
+    package var outcome: RunOutcome?
+    package var isDecidedByModerator = false
 
     package init(id: RunID, user: [UInt8], state: State, score: Score, at: Timestamp) {
         (self.id, self.user, self.state, self.score, self.at) = (id, user, state, score, at)
@@ -61,9 +64,38 @@ package struct Run: Hashable, Sendable, FieldCoded {
     package static let layout = Layout(
         Self.init, .value(\.id), .bytes(\.user), .value(\.state), .value(\.score), .time(\.at)
     )
-    .then(.flag(\.isRanked), .optionalText(\.display), .optionalText(\.seed), .optionalTime(\.startedAt))
+    .then(.value(\.standing), .optionalText(\.display), .optionalText(\.seed), .optionalTime(\.startedAt))
     .then(.value(\.attributes), .bytes(\.metadata), .optionalText(\.build), .count(\.attachmentByteCount))
     .then(.optionalTime(\.expiresAt), .optionalText(\.reason), .optionalTime(\.decidedAt))
+}
+
+extension Run {
+    /// A byte with 1 if the run is ranked, 2 if a moderator has decided it, and 4 if its outcome follows.
+    fileprivate struct Standing: ByteCoded {
+        let flags: UInt8
+        let outcome: RunOutcome?
+
+        func write(to writer: inout ByteWriter) {
+            writer.write(outcome == nil ? flags : flags | 4)
+            outcome?.write(to: &writer)
+        }
+    }
+
+    fileprivate var standing: Standing {
+        get { Standing(flags: (isRanked ? 1 : 0) | (isDecidedByModerator ? 2 : 0), outcome: outcome) }
+        set {
+            (isRanked, isDecidedByModerator) = (newValue.flags & 1 != 0, newValue.flags & 2 != 0)
+            outcome = newValue.outcome
+        }
+    }
+}
+
+extension Run.Standing {
+    fileprivate init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        flags = try reader.read()
+        guard flags < 8 else { throw .invalid("flag") }
+        outcome = flags & 4 == 0 ? nil : try RunOutcome(from: &reader)
+    }
 }
 
 extension Run.State: ByteCoded {

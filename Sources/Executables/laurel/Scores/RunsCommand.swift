@@ -3,14 +3,15 @@ import Formats
 
 struct RunsCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "runs", abstract: "Verified runs: start, list, show, attachment, decide.",
-        subcommands: [Start.self, List.self, Show.self, Attachment.self, Decide.self])
+        commandName: "runs", abstract: "Verified runs: start, list, show, attachment, decide, reopen.",
+        subcommands: [Start.self, List.self, Show.self, Attachment.self, Decide.self, Reopen.self])
 
     struct Start: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "Get a ticket and a seed for a user.")
         @OptionGroup var board: BoardOptions
         @Argument(help: "The user.") var user: String
         @Option(help: "The level, such as track:alps. Repeat it for each run dimension.") var dimension: [String] = []
+        @Option(help: "The game's build, which the score must name too.") var build: String?
 
         func run() async throws {
             let levels = try dimension.map { text in
@@ -18,7 +19,9 @@ struct RunsCommand: AsyncParsableCommand {
                 guard parts.count == 2 else { throw Failure(.usage, "--dimension must look like track:alps.") }
                 return JSONValue.Member(parts[0], .string(parts[1]))
             }
-            let ticket = try await board.post("runs", ["user": .string(user), "dimensions": .object(levels)])
+            var body: [JSONValue.Member] = [.init("user", .string(user)), .init("dimensions", .object(levels))]
+            if let build { body.append(.init("build", .string(build))) }
+            let ticket = try await board.post("runs", .object(body))
             try board.show(ticket, "ticket", "seed", "expires_at")
         }
     }
@@ -75,6 +78,23 @@ struct RunsCommand: AsyncParsableCommand {
             if verdict == "accept", decided[text: "state"] != "accepted" {
                 throw Failure(.refused, "The leaderboard no longer allows this score, so it wasn't entered.")
             }
+        }
+    }
+
+    struct Reopen: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Have the rejected and expired runs of the last seven days checked again.")
+        @OptionGroup var board: BoardOptions
+        @Option(name: .customLong("run"), help: "Only the run with this id.") var runID: String?
+        @Option(help: "Only the runs of this build.") var build: String?
+        @Option(help: "Only runs from this time on, such as 2031-03-03T12:00:00Z.") var from: String?
+        @Option(help: "Only runs before this time.") var until: String?
+        @Option(help: "server or moderator. By default, the leaderboard's verifier.") var by: String?
+
+        func run() async throws {
+            let fields = [("run", runID), ("build", build), ("from", from), ("until", until), ("by", by)]
+            let body = JSONValue.object(fields.compactMap { name, value in value.map { .init(name, .string($0)) } })
+            try board.show(await board.post("runs/reopen", body), "reopened", "late")
         }
     }
 }

@@ -81,6 +81,14 @@ package struct RunExportRequest: LeaderboardChange, FieldCoded {
 package struct VerdictRequest: LeaderboardChange, FieldCoded {
     package static let operation: PeerOperation = "decide-run"
 
+    /// Who has given the verdict. Raw values are sent, and the last needs log revision 4.
+    package enum Judge: UInt8, Sendable {
+        case key
+        /// Its late response must not decide a run that has gone to a moderator.
+        case verifier
+        case moderator
+    }
+
     package struct Answer: FieldCoded {
         /// Nil if the request must be repeated with the attachment.
         let run: Run?
@@ -94,12 +102,11 @@ package struct VerdictRequest: LeaderboardChange, FieldCoded {
     private let id: RunID
     private let verdict: Verdict
     private let user: [UInt8]
-    /// A verifier's late response must not decide a run that has gone to a moderator.
-    private let ifPending: Bool
+    private let judge: Judge
     private var attachment: [UInt8]?
 
-    package init(_ key: LeaderboardKey, _ id: RunID, _ verdict: Verdict, user: [UInt8], ifPending: Bool) {
-        (self.key, self.id, self.verdict, self.user, self.ifPending) = (key, id, verdict, user, ifPending)
+    package init(_ key: LeaderboardKey, _ id: RunID, _ verdict: Verdict, user: [UInt8], by judge: Judge) {
+        (self.key, self.id, self.verdict, self.user, self.judge) = (key, id, verdict, user, judge)
     }
 
     package var writtenPlayers: [[UInt8]] { [user] }
@@ -115,8 +122,9 @@ package struct VerdictRequest: LeaderboardChange, FieldCoded {
 
     package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> Answer {
         let before = try shard.runs.run(id, in: key, now: record.time)
-        if ifPending, before.state != .pending { throw .objection(.runDecided) }
-        let after = try shard.verifying.decide(id, verdict, attachment: attachment, in: key, into: &record)
+        if judge == .verifier, before.state != .pending { throw .objection(.runDecided) }
+        let after = try shard.verifying.decide(
+            id, verdict, attachment: attachment, isByModerator: judge == .moderator, in: key, into: &record)
         return Answer(run: after, isChange: after?.state != before.state || after?.reason != before.reason)
     }
 
@@ -133,8 +141,44 @@ package struct VerdictRequest: LeaderboardChange, FieldCoded {
     }
 
     package static let layout = Layout(
-        Self.init, .value(\.key), .value(\.id), .value(\.verdict), .bytes(\.user), .flag(\.ifPending)
+        Self.init, .value(\.key), .value(\.id), .value(\.verdict), .bytes(\.user), .enumCase(\.judge)
     ).then(.optionalBytes(\.attachment))
+}
+
+/// One step of reopening runs.
+package struct ReopeningRequest: LeaderboardChange, FieldCoded {
+    package static let operation: PeerOperation = "reopen-runs"
+
+    package let key: LeaderboardKey
+    private let selection: RunSelection
+
+    package init(_ key: LeaderboardKey, _ selection: RunSelection) { (self.key, self.selection) = (key, selection) }
+
+    package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] {
+        shard.missing(for: key, withLevels: false)
+    }
+
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> Reopening {
+        try shard.verifying.reopen(selection, in: key, into: &record)
+    }
+
+    package static let layout = Layout(Self.init, .value(\.key), .value(\.selection))
+}
+
+package struct RunHealthQuestion: LeaderboardQuestion, FieldCoded {
+    package static let operation: PeerOperation = "run-health"
+
+    package let key: LeaderboardKey
+
+    package init(_ key: LeaderboardKey) { self.key = key }
+
+    package var cost: Int { 500 }
+
+    package func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> RunHealth {
+        try shard.runs.health(of: key, now: now)
+    }
+
+    package static let layout = Layout(Self.init, .value(\.key))
 }
 
 /// Counts a project's waiting runs in the shard that `key` leads to.

@@ -22,6 +22,7 @@ extension GatewayResponder {
             try await $0.runAttachment($1, $2, $3)
         },
         Route(.post, "/v1/leaderboards/{id}/runs/{run}/verdict", scope: .admin) { try await $0.decideRun($1, $2, $3) },
+        Route(.post, "/v1/leaderboards/{id}/runs/reopen", scope: .admin) { try await $0.reopenRuns($1, $2, $3) },
     ]
 
     private func runs(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
@@ -63,6 +64,12 @@ extension GatewayResponder {
         return answer { $0.members(of: run, on: id) }
     }
 
+    private func reopenRuns(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
+        let selection = try await ObjectReader.read(document(of: inquiry)) { $0.runSelection() }
+        let total = try await actions.reopenRuns(selection, on: match.leaderboardID(), by: inquiry.principal)
+        return answer(json: ["reopened": .count(total.count), "late": .count(total.lateCount)])
+    }
+
     private func readableRun(_ inquiry: Inquiry, _ match: Route.Match) async throws -> Run {
         let player = try inquiry.caller.ownerOfReadableRuns()
         let run = try await service.answer(RunQuestion(inquiry.key(match), match.runID())).value
@@ -87,6 +94,22 @@ extension Route.Match {
 }
 
 extension ObjectReader {
+    fileprivate func runSelection() -> RunSelection {
+        var selection = RunSelection()
+        selection.run = text("run").flatMap { RunID($0) ?? refuse("run", .invalidValue, "It must be a run's ID.") }
+        selection.build = text("build")
+        if let build = selection.build, !(1...BuildRule.byteCountMax ~= build.utf8.count) || build.utf8.contains(0) {
+            problem("build", .invalidValue, "A build has 1 to \(BuildRule.byteCountMax) bytes.")
+        }
+        (selection.from, selection.until) = (time("from", or: .invalidValue), time("until", or: .invalidValue))
+        if let from = selection.from, let until = selection.until, until <= from {
+            problem("until", .invalidValue, "It must be later than from.")
+        }
+        selection.verifier = choice("by", DefinitionWords.verifiers)
+        refuseRest()
+        return selection
+    }
+
     fileprivate func verdict() -> Verdict {
         let kind = choice("verdict", Verdict.Kind.allCases.map { ($0.rawValue, $0) })
         let reason = text("reason") ?? ""

@@ -48,25 +48,6 @@ extension JSONWriter {
         member("pending", true)
         member("run", run.description)
     }
-
-    private mutating func levels(_ levels: [LevelOutcome]) {
-        objects("levels", levels) { writer, level in
-            writer.member("dimension", level.dimension)
-            writer.member("value", level.value)
-            writer.rankings(of: level.outcome)
-        }
-    }
-
-    @inline(__always)
-    private mutating func rankings(of outcome: SubmissionOutcome) {
-        member("accepted", outcome.isAccepted)
-        score(outcome.score)
-        previousScore(outcome.previousScore, columnCount: outcome.score.count)
-        member("rank", outcome.rank)
-        member("previous_rank", outcome.previousRank)
-        name("windows")
-        array(outcome.windows) { $0.window($1) }
-    }
 }
 
 extension UnsafeRawBufferPointer {

@@ -201,19 +201,37 @@ extension Leaderboard {
         return entries.contains { $0?.score == score && $0?.at == time }
     }
 
-    /// Whether a waiting run counts in a season. It decodes none.
+    /// Whether a season must wait for a run. That of a banned player or a cleared level would win nothing.
+    ///
+    /// It decodes none unless there are bans or clears.
     func hasWaitingRun(in slot: SeasonSlot) -> Bool {
         let end = Note.waitingRuns(at: slot.season.end ?? .never)
+        let mayBeVoid = members.hasMarks || account?.banCount ?? 0 > 0 || hasManagedLevels || hasLevelRemovals
         var isFound = false
-        members.notes.forEach(from: Note.waitingRuns(at: slot.season.start)) { key, _ in
+        members.notes.forEach(from: Note.waitingRuns(at: slot.season.start)) { key, value in
             guard key.lexicographicallyPrecedes(end) else { return false }
             isFound = true
             _ = forEachAttribute(in: .init(rebasing: key.dropFirst(end.count).dropLast(8))) { window, _ in
                 if window.elementsEqual(slot.window.utf8) { isFound = false }
             }
+            if isFound, mayBeVoid, let stored = storedRun(Note.value(validated: Array(value))) {
+                isFound = !hasBanned(stored.run.user) && !wasCleared(stored)
+            }
             return !isFound
         }
         return isFound
+    }
+
+    /// A player whom only a review rule hides may soon be shown again.
+    func hasBanned(_ user: [UInt8]) -> Bool {
+        localMarks(of: user) & ~HidingReason.review.rawValue != 0
+            || user.withUnsafeBytes { account?.hasBan(on: $0) } == true
+    }
+
+    /// Whether one of a run's levels was cleared since it began to wait.
+    func wasCleared(_ stored: StoredRun) -> Bool {
+        let levels = stored.run.attributes.filter { form.definition.runDimensions.contains($0.name) }
+        return stored.queuedAt.flatMap { clearTime(ofRunOn: levels, by: stored.run.user, receivedAt: $0) } != nil
     }
 
     /// Whether a verdict may still improve a player's place in a season.

@@ -41,7 +41,8 @@ struct StoredRun: FieldCoded {
     /// When it began to wait, in real time.
     var queuedAt: Timestamp?
     var reserved = RunReservation()
-    /// The player's own value for each of the run's attributes, when it began to wait.
+    /// The player's own value for each of the run's attributes, when it began to wait. Since 0.4.0, those for all
+    /// dimensions follow.
     var formerValues: [String] = []
 
     /// How long a run stays readable after its verdict.
@@ -216,6 +217,13 @@ extension Leaderboard {
     var runForModerators: RunID? {
         guard form.definition.contest.runs?.verification?.verifier == .moderator else { return nil }
         return runIDs(withPrefix: RunNote.pending, limit: 1).first
+    }
+
+    /// What the shard keeps while the leaderboard is on disk. Its levels load it before they close, unless this is nil.
+    var storedBacklog: RunBacklog? {
+        let rule = form.definition.contest.runs
+        let putsClosingsOff = rule?.window != nil || rule?.options.usesAttemptAtStart == true
+        return runBacklog ?? (form.hasLevels && putsClosingsOff ? RunBacklog(key) : nil)
     }
 
     /// Nil unless runs are waiting.

@@ -1,22 +1,5 @@
 import Leaderboards
 
-/// Ends the waits of runs that got no verdict, and deletes old runs.
-struct RunExpiry: TimedWork {
-    let shard: Shard
-
-    static func due(in whole: Leaderboard) -> Due? {
-        Due(at: whole.nextRunExpiry)
-    }
-
-    func missing(for whole: Leaderboard, at now: Timestamp, pinning pinned: inout [Members]) -> [MissingPiece] {
-        []
-    }
-
-    func step(in whole: Leaderboard, into record: inout RecordBuilder) -> Int {
-        shard.runs.expire(in: whole, into: &record)
-    }
-}
-
 /// Asks for verdicts on unverified entries that have moved up.
 struct RunChecks: TimedWork {
     let shard: Shard

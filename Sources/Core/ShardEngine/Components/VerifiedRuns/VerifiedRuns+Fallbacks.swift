@@ -92,6 +92,13 @@ extension VerifiedRuns {
         whole.recheck()
     }
 
+    /// For a run that was rejected after it had been entered, and is accepted after all.
+    func forgetRejection(of run: Run, in whole: Leaderboard, _ record: inout RecordBuilder) {
+        guard whole.hasVoidScores else { return }
+        shard.removeNotes(
+            Note.key(Note.rejectedScores, run.user, run.score, at: run.at) + run.id.encoded, of: whole, &record)
+    }
+
     func unverifiedScore(of run: Run, in whole: Leaderboard) -> UnverifiedScore? {
         whole.members.notes.decoded(Note.key(Note.unverifiedScores, run.user, run.score, at: run.at) + run.id.encoded)
     }
@@ -298,6 +305,14 @@ extension VerifiedRuns {
 }
 
 extension Leaderboard {
+    /// Whether a re-ranking would have taken a waiting run out, had it been entered.
+    func isExcluded(_ stored: StoredRun) -> Bool {
+        guard let arrival = stored.queuedAt else { return false }
+        var event = ReplayedEvent(user: stored.run.user, order: 0, arrivedAt: arrival)
+        (event.score, event.at, event.build) = (stored.run.score, stored.run.at, stored.run.build)
+        return scoring.excludes(event)
+    }
+
     fileprivate func counts(_ entry: StoredEntry, build: String?, of user: [UInt8], by scoring: Scoring) -> Bool {
         var event = ReplayedEvent(user: user, order: 0, arrivedAt: form.definition.realTime(of: entry.at))
         (event.score, event.at, event.build) = (entry.score, entry.at, build)

@@ -46,7 +46,11 @@ package struct VerifiedRuns {
                 }
             backlog?.leaderboard = key
             backlog?.number = shard.numbers[key]
-            if let backlog { found.append(backlog) } else { shard.states.runs.remove(key) }
+            if let backlog, backlog.pendingCount + backlog.reviewCount > 0 {
+                found.append(backlog)
+            } else {
+                shard.states.runs.remove(key)
+            }
         }
         return found
     }
@@ -71,62 +75,62 @@ package struct VerifiedRuns {
         return true
     }
 
-    /// Lets a run wait for the leaderboard's verifier.
-    func enqueue(_ stored: StoredRun, in whole: Leaderboard, _ record: inout RecordBuilder) {
+    /// Lets a run wait for a verifier, by default the leaderboard's.
+    func enqueue(
+        _ stored: StoredRun, for verifier: RunRule.Verifier? = nil, in whole: Leaderboard, _ record: inout RecordBuilder
+    ) {
         let rule = whole.lastVerification ?? .init()
         var stored = stored
-        stored.run.state = rule.verifier == .server ? .pending : .review
+        stored.run.state = verifier ?? rule.verifier == .server ? .pending : .review
         stored.run.expiresAt = whole.time(at: record.time).advanced(by: .seconds(rule.waitSeconds))
         stored.queuedAt = record.time
         save(stored, in: whole, &record)
     }
 
-    /// Gives a run its final state, and frees its attachment.
+    /// Gives a run its final state. One that doesn't count keeps its recording, so that it can be reopened.
     func finish(
-        _ stored: StoredRun, as state: Run.State, reason: String?, in whole: Leaderboard, _ record: inout RecordBuilder
+        _ stored: StoredRun, as state: Run.State, reason: String?, keepingRecording: Bool = true, in whole: Leaderboard,
+        _ record: inout RecordBuilder
     ) {
-        let decided = whole.numberedRuns(in: [.accepted, .rejected, .expired], of: stored.run.user)
-        if decided.count >= Self.decidedCountMax { delete(decided[0].id, in: whole, &record) }
+        if let surplus = whole.surplusRun(of: stored.run.user) { delete(surplus, in: whole, &record) }
         var stored = stored
         (stored.run.state, stored.run.reason, stored.run.decidedAt) = (state, reason, whole.time(at: record.time))
-        (stored.run.expiresAt, stored.run.attachmentByteCount) = (nil, 0)
+        stored.run.expiresAt = nil
+        if state == .accepted || !keepingRecording || !hasRoomForRejectedRecordings(in: whole) {
+            stored.run.attachmentByteCount = 0
+        }
         save(stored, in: whole, &record)
         shard.removeNotes(AttachmentNote.upload(stored.run.id.value, of: stored.run.user), of: whole, &record)
+        if state == .rejected { noteRejection(in: whole) }
     }
 
-    /// Ends the waits that are over, deletes old runs and hands runs to moderators, until the step is large enough.
-    /// Returns how many there were.
-    func expire(in whole: Leaderboard, into record: inout RecordBuilder) -> Int {
-        var count = 0
-        while count < 64, record.hasRoomForDueWork, whole.nextRunExpiry ?? .never <= record.time {
-            let handedOver = whole.runForModerators
-            guard let id = handedOver ?? whole.runIDs(withPrefix: RunNote.deadlines, limit: 1).first,
-                var stored = whole.storedRun(id)
-            else { break }
-            if handedOver != nil {
-                stored.run.state = .review
-                save(stored, in: whole, &record)
-            } else if stored.run.state.isFinal {
-                delete(stored.run.id, in: whole, &record)
-            } else if stored.run.isRanked {
-                // An outage of the verifier must not remove honest entries.
-                (stored.run.state, stored.run.expiresAt) = (.review, nil)
-                save(stored, in: whole, &record)
-            } else {
-                finish(stored, as: .expired, reason: nil, in: whole, &record)
-            }
-            count += 1
-            record.work += 4
-        }
-        return count
+    /// A cheater's runs must leave room for honest ones.
+    private func hasRoomForRejectedRecordings(in whole: Leaderboard) -> Bool {
+        shard.attachments.byteCount(of: whole) <= shard.settings.attachmentByteCountMax / 4 * 3
     }
 }
 
 extension Leaderboard {
+    /// The decided run that makes room for another: the oldest accepted one, or else the one least worth reopening.
+    fileprivate func surplusRun(of user: [UInt8]) -> RunID? {
+        let decided = numberedRuns(in: [.accepted, .rejected, .expired], of: user)
+        guard decided.count >= VerifiedRuns.decidedCountMax else { return nil }
+        if let accepted = runIDs(in: .accepted, of: user, limit: 1).first { return accepted }
+        return keepsBestRun ? decided.compactMap { storedRun($0.id)?.run }.max(by: ranks)?.id : decided[0].id
+    }
+
     func shownRun(_ id: RunID) -> Run? {
         guard var run = storedRun(id)?.run else { return nil }
         run.display = form.definition.display(of: run.score)
         return run
+    }
+
+    func ranks(_ run: Run, before other: Run) -> Bool {
+        let count = min(rules.columns.count, run.score.count, other.score.count)
+        guard let index = (0..<count).first(where: { run.score[$0] != other.score[$0] }) else {
+            return run.at < other.at
+        }
+        return rules.columns[index].isBetter(run.score[index], than: other.score[index])
     }
 
     /// Lets the shard find its waiting runs. Call this when they have changed, and when it gets a key.
@@ -155,7 +159,7 @@ extension VerifiedRuns: ShardComponent {
             if whole.hasRunNotes { erasure.changes.append { deleteAll(of: user, in: whole, &$0) } }
         case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .projectErasure, .purge,
             .closing, .rewrite, .retirement, .levelClear:
-            // Acceptance checks a run against the definition of that time.
+            // A run was checked when it arrived. Acceptance looks for the clears and exclusions since.
             break
         }
     }

@@ -50,6 +50,9 @@ extension Shard {
                 adoptions.noteHiding(of: operation.user, in: leaderboard)
             } else if leaderboard.hide(isBanned, because: .project, operation.user) {
                 changed(leaderboard)
+            } else {
+                // A player without entries may have a run for which a season waits.
+                leaderboard.recheckRuns()
             }
         }
     }

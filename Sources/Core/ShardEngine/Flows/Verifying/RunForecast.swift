@@ -60,27 +60,21 @@ struct RunForecast {
         }
     }
 
-    /// The outcome of a score that waits.
+    /// The outcome of a score that waits: nothing is accepted yet, and its ranks are those that it would get.
     func outcome(of operation: SubmissionOperation, waitingAs id: RunID) -> SubmissionOutcome {
-        var outcome = outcome(of: targets[0])
+        var outcome = outcome(of: operation)
         (outcome.score, outcome.pendingRun) = (operation.score, id)
-        guard let entry = targets[0].newEntry else { return outcome }
-        outcome.rank = targets[0].rank(of: entry.score) { slot, board in
-            switch board.rules.tie {
-            case .first: board.updateTime(of: slot) ?? entry.at <= entry.at
-            case .last: board.updateTime(of: slot) ?? entry.at > entry.at
-            case .member: board.members.isName(of: board.member(of: slot), before: operation.user)
-            case .sharedWithGap, .sharedDense: false
-            }
-        }
         return outcome
     }
 
-    /// The outcome of a score that changes no entry.
-    func outcome(ofUnchanged score: Score) -> SubmissionOutcome {
+    /// The outcome of a score that changes no entry, or none yet.
+    func outcome(of operation: SubmissionOperation) -> SubmissionOutcome {
         var levels: [LevelOutcome] = []
         for target in targets {
-            let own = outcome(of: target)
+            var own = outcome(of: target)
+            if let entry = target.newEntry {
+                (own.score, own.rank) = (entry.score, target.rank(of: entry, by: operation.user))
+            }
             guard let season = target.season else {
                 let level = target.level
                 levels.append(LevelOutcome(dimension: level?.dimension ?? "", value: level?.value ?? "", outcome: own))
@@ -88,8 +82,9 @@ struct RunForecast {
             }
             levels[levels.count - 1].outcome.windows.append(
                 WindowOutcome(
-                    window: season.window, season: season.id, accepted: false, score: own.previousScore ?? score,
-                    rank: own.rank, previousRank: own.rank))
+                    window: season.window, season: season.id, accepted: false,
+                    score: own.rank == nil ? operation.score : own.score, rank: own.rank, previousRank: own.previousRank
+                ))
         }
         var whole = levels.removeFirst().outcome
         whole.levels = levels
@@ -115,6 +110,17 @@ extension RunForecast.Target {
         let entry = EntryState(score: board.score(of: slot), at: board.updateTime(of: slot) ?? at)
         guard let other else { return try definition.combine(score, at: at, with: entry) }
         return try definition.combine(score, at: at, with: entry, by: other)
+    }
+
+    fileprivate func rank(of entry: EntryState, by user: UnsafeRawBufferPointer) -> Rank {
+        rank(of: entry.score) { slot, board in
+            switch board.rules.tie {
+            case .first: board.updateTime(of: slot) ?? entry.at <= entry.at
+            case .last: board.updateTime(of: slot) ?? entry.at > entry.at
+            case .member: board.members.isName(of: board.member(of: slot), before: user)
+            case .sharedWithGap, .sharedDense: false
+            }
+        }
     }
 
     fileprivate func rank(of score: Score, isBehind: (_ equal: UInt32, Board) -> Bool) -> Rank {

@@ -21,11 +21,14 @@ extension Verifying {
         _ operation: inout SubmissionOperation, _ arrival: RunArrival, in whole: Leaderboard,
         outcome: inout SubmissionOutcome, into record: inout RecordBuilder
     ) throws(Refusal) {
+        whole.members.keepOrigin(
+            RunOrigin(seed: arrival.ticket?.seed, build: SubmissionTerms(checked: operation.terms).build))
         guard let forecast = arrival.forecast else {
             return try enter(&operation, unverified: nil, in: whole, outcome: &outcome, &record)
         }
         if forecast.changesEntry {
-            let stored = newRun(operation, arrival, in: whole, at: record.time)
+            var stored = newRun(operation, arrival, in: whole, at: record.time)
+            stored.run.outcome = runOutcome(forecast.outcome(of: operation), in: whole)
             var share = shard.quotas.share(of: operation.user, from: operation.network, in: whole, at: record.time)
             share?.reserved = whole.runTally.reserved.holdings
             // Its indexes repeat the player's name.
@@ -47,7 +50,7 @@ extension Verifying {
             guard forecast.needsVerdict else { return }
         } else {
             // Logging the score would give it an event, from which a strike or a replay could make an entry.
-            outcome = forecast.outcome(ofUnchanged: operation.score)
+            outcome = forecast.outcome(of: operation)
             shard.carryOut(UnchangedRunOperation(leaderboard: whole.number), into: &record)
         }
         shard.reviews.checkPace(of: operation, in: whole, &record)
@@ -67,8 +70,18 @@ extension Verifying {
     ) throws(Refusal) {
         let before = shard.runs.entries(before: operation, in: whole, isUnverified: stored != nil)
         try shard.admit(&operation, to: whole, outcome: &outcome, into: &record)
-        if let stored { shard.runs.save(stored, in: whole, &record) }
+        if var stored {
+            stored.run.outcome = runOutcome(outcome, in: whole)
+            shard.runs.save(stored, in: whole, &record)
+        }
         shard.runs.noteEntry(operation, as: stored?.run.id, replacing: before, in: whole, into: &record)
+    }
+
+    /// Nil while older nodes couldn't read it.
+    func runOutcome(_ outcome: SubmissionOutcome, in whole: Leaderboard) -> RunOutcome? {
+        var shown = outcome
+        if !whole.form.rankingsOff.isEmpty { shown.removeRanks(in: whole.form.rankingsOff) }
+        return shard.mayWrite(revision: 4) ? RunOutcome(shown) : nil
     }
 
     private func newRun(
@@ -98,8 +111,8 @@ extension Verifying {
         stored.reserved = RunReservation(
             entries: growth.entries, entryBytes: max(0, growth.storedBytes),
             attachmentBytes: run.attachmentByteCount * whole.levels(of: operation.attributes).count)
-        stored.formerValues = run.attributes.map {
-            String(decoding: whole.value(of: run.user, dimension: $0.name), as: UTF8.self)
+        stored.formerValues = (run.attributes.map(\.name) + whole.form.definition.dimensions).map {
+            String(decoding: whole.value(of: run.user, dimension: $0), as: UTF8.self)
         }
         return stored
     }
@@ -140,7 +153,8 @@ extension Verifying {
         }
         if let replaced {
             shard.runs.finish(
-                replaced, as: .expired, reason: "A better run of this player is waiting.", in: whole, &record)
+                replaced, as: .expired, reason: "A better run of this player is waiting.", keepingRecording: false,
+                in: whole, &record)
         } else {
             share?.charge(placeIn: queue)
         }
@@ -178,13 +192,5 @@ extension Leaderboard {
             isPlain(other) && other.run.attributes == new.run.attributes && other.lateSeasons == new.lateSeasons
                 && windows.map { season(of: $0, at: other.run.at)?.id } == seasons
         }.sorted { ranks($0.run, before: $1.run) }
-    }
-
-    fileprivate func ranks(_ run: Run, before other: Run) -> Bool {
-        let count = min(rules.columns.count, run.score.count, other.score.count)
-        guard let index = (0..<count).first(where: { run.score[$0] != other.score[$0] }) else {
-            return run.at < other.at
-        }
-        return rules.columns[index].isBetter(run.score[index], than: other.score[index])
     }
 }

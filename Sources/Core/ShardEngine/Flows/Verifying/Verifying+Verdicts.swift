@@ -16,7 +16,7 @@ extension Verifying {
     ///
     /// Precondition: the pieces returned by `missing(toDecide:in:)` are loaded.
     package func decide(
-        _ id: RunID, _ verdict: Verdict, attachment: [UInt8]? = nil,
+        _ id: RunID, _ verdict: Verdict, attachment: [UInt8]? = nil, isByModerator: Bool = false,
         in key: LeaderboardKey, into record: inout RecordBuilder
     ) throws(Refusal) -> Run? {
         let whole = try shard.resident(key, at: record.time)
@@ -30,6 +30,8 @@ extension Verifying {
         if run.state.isFinal || isOverdue { throw .objection(.runDecided) }
         try record.reserve(record.room.scoreByteCountMax)
         var reason = verdict.reason
+        stored.run.isDecidedByModerator =
+            state.isFinal && (isByModerator || run.state == .review) && shard.mayWrite(revision: 4)
         switch verdict.kind {
         case .review:
             (stored.run.state, stored.run.reason) = (.review, verdict.reason ?? run.reason)
@@ -37,8 +39,8 @@ extension Verifying {
             return whole.shownRun(id)
         case .reject: if run.isRanked { try shard.runs.withdraw(run, from: whole, into: &record) }
         case .accept where run.isRanked: shard.runs.confirm(run, in: whole, into: &record)
-        case .accept where wasCleared(run, in: whole):
-            shard.runs.finish(stored, as: .expired, reason: "Its level was cleared.", in: whole, &record)
+        case .accept where whole.wasCleared(stored):
+            finish(stored, as: .expired, reason: "Its level was cleared.", in: whole, &record)
             return whole.shownRun(id)
         case .accept:
             var bytes: [UInt8] = []
@@ -50,15 +52,24 @@ extension Verifying {
             } else {
                 reason = "It counts without its attachment, because the game has reached its storage limit."
             }
-            do { try accept(whole.droppingOutdatedValues(of: stored), attachment: bytes, in: whole, &record) } catch {
+            do {
+                stored.run.outcome = runOutcome(try accept(stored, attachment: bytes, in: whole, &record), in: whole)
+            } catch {
                 if error == .objection(.busy) { throw error }
                 // A refusal would have the verifier try again, while the run holds its season.
-                shard.runs.finish(stored, as: .rejected, reason: error.reasonForPlayer, in: whole, &record)
+                finish(stored, as: .rejected, reason: error.reasonForPlayer, in: whole, &record)
                 return whole.shownRun(id)
             }
         }
-        shard.runs.finish(stored, as: state, reason: reason, in: whole, &record)
+        finish(stored, as: state, reason: reason, in: whole, &record)
         return whole.shownRun(id)
+    }
+
+    func finish(
+        _ stored: StoredRun, as state: Run.State, reason: String?, in whole: Leaderboard, _ record: inout RecordBuilder
+    ) {
+        shard.runs.finish(stored, as: state, reason: reason, in: whole, &record)
+        shard.tournaments.updateSeat(after: stored.run, in: whole, &record)
     }
 
     /// Whether the plan has room for the levels' copies of an attachment. Other leaderboards don't see their reservation.
@@ -71,13 +82,14 @@ extension Verifying {
         return (try? shard.account(of: whole.key.project).require(growth)) != nil
     }
 
-    /// Enters a waiting run at its original time. The plan and a tournament's attempts were checked when it arrived.
-    private func accept(_ stored: StoredRun, attachment: [UInt8], in whole: Leaderboard, _ record: inout RecordBuilder)
-        throws(Refusal)
+    /// Enters a waiting run as if it had been accepted when it arrived, so the rules of that time aren't checked again.
+    private func accept(_ waiting: StoredRun, attachment: [UInt8], in whole: Leaderboard, _ record: inout RecordBuilder)
+        throws(Refusal) -> SubmissionOutcome
     {
-        let (user, upload) = (stored.run.user, stored.run.id.value)
-        try stored.withOperation(in: whole) { operation throws(Refusal) in
-            try recheck(&operation, in: whole, &record)
+        let stored = whole.droppingOutdatedValues(of: waiting)
+        let (run, user, upload) = (stored.run, stored.run.user, stored.run.id.value)
+        return try stored.withOperation(in: whole) { operation throws(Refusal) in
+            try recheck(&operation, of: stored, in: whole, &record)
             // The log has the attachment again, because levels store their own copies and a replay reads no piece.
             try record.reserve(min(attachment.count, record.room.attachmentPartByteCount) + 1024)
             let staged = AttachmentNote.upload(upload, of: user)
@@ -92,41 +104,63 @@ extension Verifying {
             let outer = shard.setCause(EventCause(.commit, in: whole, number: Int64(bitPattern: upload)), &record)
             defer { shard.setCause(outer, &record) }
             var outcome = SubmissionOutcome(status: .unchanged)
-            if rest.isEmpty { return try enter(&operation, unverified: nil, in: whole, outcome: &outcome, &record) }
-            let levels = whole.levels(of: operation.attributes)
-            _ = try shard.attachments.attach(rest, upload: upload, of: user, in: whole, levels, &record) {
-                record throws(Refusal) in
-                try enter(&operation, unverified: nil, in: whole, outcome: &outcome, &record)
+            let joined = whole.slots(at: run.at).filter {
+                !$0.isClosed && !$0.isDraft && whole.storedEntry(of: user, in: $0.name) == nil
             }
+            if rest.isEmpty {
+                try enter(&operation, unverified: nil, in: whole, outcome: &outcome, &record)
+            } else {
+                let levels = whole.levels(of: operation.attributes)
+                _ = try shard.attachments.attach(rest, upload: upload, of: user, in: whole, levels, &record) {
+                    record throws(Refusal) in
+                    whole.members.keepOrigin(RunOrigin(seed: run.seed, build: run.build))
+                    try enter(&operation, unverified: nil, in: whole, outcome: &outcome, &record)
+                }
+            }
+            for slot in joined { restoreValues(of: waiting, in: slot, of: whole, &record) }
+            shard.runs.forgetRejection(of: run, in: whole, &record)
+            return outcome
         }
     }
 
-    /// Throws if a moderator, a new definition or another score has ruled a run out while it waited.
-    private func recheck(_ operation: inout SubmissionOperation, in whole: Leaderboard, _ record: inout RecordBuilder)
-        throws(Refusal)
-    {
+    /// Gives a new entry the clan and the cohort of its run's arrival, in a season that later changes wouldn't have reached.
+    private func restoreValues(
+        of stored: StoredRun, in slot: Leaderboard.SeasonSlot, of whole: Leaderboard, _ record: inout RecordBuilder
+    ) {
+        let (run, definition) = (stored.run, whole.form.definition)
+        let former = Array(stored.formerValues.dropFirst(run.attributes.count))
+        guard former.count == definition.dimensions.count, var entry = whole.storedEntry(of: run.user, in: slot.name)
+        else { return }
+        for index in whole.form.playerDimensions {
+            let name = definition.dimensions[index]
+            let value = run.attributes.first { $0.name == name }?.value ?? former[index]
+            if whole.isLocked(slot, dimension: index, at: whole.time(at: record.time))
+                || definition.staysInSeason(name) && !value.isEmpty
+            {
+                entry.values[index] = Array(value.utf8)
+            }
+        }
+        shard.rewriteEntry(of: run.user, in: slot.name, of: whole, to: entry, into: &record)
+    }
+
+    /// Throws if a moderator would have removed the score by now, or if it can't be entered.
+    private func recheck(
+        _ operation: inout SubmissionOperation, of stored: StoredRun, in whole: Leaderboard,
+        _ record: inout RecordBuilder
+    ) throws(Refusal) {
         let submitted = operation.score
-        do { operation.score = try whole.form.score(of: submitted) } catch { throw .score(error) }
+        (operation.score, operation.hasAdmittedBuild) = (try whole.typed(submitted), true)
         whole.draft?.keepCountedValues(of: submitted, in: &operation.score, whole)
         do { try whole.check(operation) } catch { throw .score(error) }
         try whole.check(attributes: operation.attributes, allowingUnlisted: true)
+        if whole.isExcluded(stored) { throw .objection(.scoreStruck) }
         if whole.isHeld(operation.user) { throw .objection(.busy) }
         if whole.isStruck(operation) { throw .objection(.scoreStruck) }
         try whole.checkTerms(of: operation)
         guard whole.form.hasLevels else { return }
-        try shard.levels.admit(operation, to: whole, at: record.time) { [at = operation.at] in
-            whole.stillCounts($0, at: at)
-        }
+        if whole.isClearingLevel { throw .objection(.busy) }
         shard.dimensionValues.makeRoom(for: operation.attributes, in: whole, into: &record)
         try shard.requireLevels(for: operation, of: whole)
-    }
-
-    /// Whether one of a run's levels was cleared while it waited.
-    func wasCleared(_ run: Run, in whole: Leaderboard) -> Bool {
-        let levels = run.attributes.filter { whole.form.definition.runDimensions.contains($0.name) }
-        return whole.storedRun(run.id)?.queuedAt.flatMap {
-            whole.clearTime(ofRunOn: levels, by: run.user, receivedAt: $0)
-        } != nil
     }
 }
 
@@ -168,10 +202,8 @@ extension Refusal {
     /// Why a run doesn't count although its verifier has accepted it.
     fileprivate var reasonForPlayer: String {
         switch self {
-        case .score: "The score is outside the leaderboard's bounds."
-        case .objection(.buildRefused): "The leaderboard no longer accepts this build."
+        case .objection(.scoreStruck): "A moderator has removed this score."
         case .objection(.conditionFailed), .seasonClosed: "The score's condition no longer holds."
-        case .objection(.levelRetired), .objection(.levelCleared): "Its level was retired or cleared."
         case .limitReached(let what, _): "The limit on \(what) was reached."
         default: "The leaderboard no longer accepts this score."
         }

@@ -190,6 +190,19 @@ extension OpenNode {
     }
 
     /// Nil without a mail server.
+    var rejectionWatch: (any Service)? {
+        guard let warnings else { return nil }
+        let (node, directory) = (node, control.directory)
+        let job = PeriodicJob("rejected run mail", every: .seconds(60), state: RejectionWatch(), logger: context.logger)
+        {
+            watch in
+            let alarms = await node.takeRunAlarms().filter { directory.openProject($0.leaderboard.project) != nil }
+            try await watch.report(alarms, to: warnings, now: SystemClock().now())
+        }
+        return awaited(job, in: .runs)
+    }
+
+    /// Nil without a mail server.
     var warnings: WarningMailer? {
         mailer.map { WarningMailer($0, store: control.store, logger: context.logger, dashboardURL: dashboardURL) }
     }

@@ -161,7 +161,9 @@ struct OpenNode {
         services += Self.named(databaseJobs + historyJobs + retentionJobs + accessJobs + usageJobs(reporter, usage))
         services += Self.named([settler, crossingFinisher, history == nil ? nil : backpressure, try subscriptionJob()])
         let demonstration = try await demonstrationService(isResponsible: isResponsible)
-        let mailing: [(any Service)?] = [mailer.map { awaited($0.job, in: .deliveries) }, heldResultWatch]
+        let mailing: [(any Service)?] = [
+            mailer.map { awaited($0.job, in: .deliveries) }, heldResultWatch, rejectionWatch,
+        ]
         services += Self.named(mailing + [runSender, liveBoards, demonstration])
         let (http, redis) = (httpServer(), redisServer())
         let (admin, dashboard) = try adminServers(anomalies)

@@ -32,6 +32,18 @@ struct Warning {
         page = "connections" + (verifier.map { "/\($0.id)" } ?? "")
     }
 
+    /// It doesn't name the build, which any player can choose. Precondition: a build is failing.
+    init(_ health: RunHealth, project: String) {
+        let (id, worst) = (health.leaderboard.id, health.failingBuilds[0])
+        subject = "Most runs of a build of \(project) are being rejected"
+        text = """
+            On the leaderboard \(id), your verifier has rejected \(Numerals.number(worst.rejectedCount)) of the last \
+            \(Numerals.number(worst.decidedCount)) runs of one build. If it doesn't know that build's rules yet, update it \
+            and have the runs checked again. They are kept for seven days, and count in the seasons that are still open.
+            """
+        page = "leaderboards/\(id.percentEncoded(keeping: "."))/runs?state=rejected"
+    }
+
     /// Precondition: there is at least one.
     init(held: [(leaderboard: String, season: HeldResults.Season)], project: String) {
         let lines = held.prefix(20).map {

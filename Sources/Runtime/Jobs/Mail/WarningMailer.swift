@@ -5,7 +5,7 @@ package import Logging
 import NodeCalls
 package import ShardModel
 
-/// Mails warnings about budgets, plan limits, paused webhooks, waiting runs and held results to a tenant's owners and admins.
+/// Mails warnings about budgets, plan limits, paused webhooks, runs and held results to a tenant's owners and admins.
 package struct WarningMailer: Sendable {
     package typealias Store = AccountStore & ControlStore & MailQueue
 
@@ -45,6 +45,12 @@ package struct WarningMailer: Sendable {
         try await send(id: "runs_\(project)_\(since.milliseconds / 86_400_000)", on: "runs", about: project) {
             Warning(backlog, since: since, verifier: verifier, isOnHold: isOnHold, project: $1)
         }
+    }
+
+    /// A project gets one such mail a day.
+    func warn(of health: RunHealth, on day: Int) async throws {
+        let project = health.leaderboard.project
+        try await send(id: "rejected_\(project)_\(day)", on: "runs", about: project) { Warning(health, project: $1) }
     }
 
     /// Results that are held together share one mail, which is named after the latest.

@@ -11,6 +11,13 @@ extension Node {
         return Array(found.joined())
     }
 
+    /// The same for those that have begun or continued to reject most runs of a build, since the last call.
+    package func takeRunAlarms() async -> [RunHealth] {
+        guard let shards = try? shards() else { return [] }
+        let found: [[RunHealth]] = await shards.inspect { $0.shard.runs.takeAlarms() }
+        return Array(found.joined())
+    }
+
     /// The same for held results.
     package func ownHeldResults() async -> [HeldResults] {
         guard let shards = try? shards() else { return [] }

@@ -37,8 +37,9 @@ struct TodayPage: DashboardPage {
         var empty = context
         empty.state.planNotice = subscription.notice.map { "\($0.headline). \($0.text)" }
         guard !boards.isEmpty else { return NewLeaderboardPage(state: empty.state, isFirst: true) }
-        let runs = try await RunNotices(context)
-        guard isPartial || !runs.backlogs.isEmpty || boards.contains(where: { $0.description.entryCount > 0 }) else {
+        let runs = try await RunNotices(context, boards: boards.map(\.description))
+        let hasRuns = !runs.backlogs.isEmpty || runs.healths.contains { !$0.failingBuilds.isEmpty }
+        guard isPartial || hasRuns || boards.contains(where: { $0.description.entryCount > 0 }) else {
             return try await FirstScorePage.load(empty, boards: boards.map(\.description), isWaiting: true)
         }
         // Two weeks, and the two before.
@@ -269,7 +270,7 @@ struct TodayPage: DashboardPage {
 
     /// What Today says if no score waits.
     private var nothingToReview: HTML {
-        if checksScores {
+        if checksScores || boards.contains(where: { $0.definition.contest.runs?.verification != nil }) {
             return "<h3>All clear</h3><p>Suspicious scores appear here for review.</p>"
         }
         return "<h3>No review rules</h3><p>\(whyUnchecked)</p>"

@@ -27,6 +27,16 @@ extension RequestScoped {
 }
 
 extension RequestContext {
+    /// Nil if the leaderboard has just been deleted, and during an upgrade.
+    func runHealth(of board: String) async throws -> RunHealth? {
+        guard service.clusterSupports(revision: 4) else { return nil }
+        do {
+            return try await service.answer(RunHealthQuestion(key(board))).value
+        } catch ServiceError.refused(.unknownLeaderboard) {
+            return nil
+        }
+    }
+
     /// Empty if the leaderboard has just been deleted.
     func runs(_ filter: RunFilter, on board: String) async throws -> RunPage {
         do {

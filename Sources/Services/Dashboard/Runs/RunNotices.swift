@@ -32,15 +32,19 @@ struct VerifierTrouble {
     }
 }
 
-/// The leaderboards of a project on which runs are waiting.
+/// The leaderboards of a project whose runs need attention.
 struct RunNotices {
     /// Those with the most work for moderators come first.
     let backlogs: [RunBacklog]
     let troubles: [VerifierTrouble]
+    let healths: [RunHealth]
 
     private static let boardCountMax = 20
 
-    init(_ context: RequestContext) async throws {
+    /// - Parameter boards: those whose rejections and recordings are looked at
+    init(_ context: RequestContext, boards: [LeaderboardDescription] = []) async throws {
+        let withRuns = Array(boards.filter { $0.definition.contest.runs != nil }.prefix(Self.boardCountMax))
+        healths = try await withRuns.concurrentMap { try await context.runHealth(of: $0.key.id) }.compactMap(\.self)
         let all = try await context.service.runBacklogs(of: context.project.id.text)
         let sorted = all.sorted { ($1.reviewCount, $0.leaderboard.id) < ($0.reviewCount, $1.leaderboard.id) }
         backlogs = Array(sorted.prefix(Self.boardCountMax))
@@ -59,9 +63,29 @@ extension View {
             to: "\(home)/connections" + (trouble.endpoint.map { "/\($0.text)" } ?? ""), kind: "button first")
     }
 
+    func todos(for health: RunHealth) -> [HTML] {
+        let board = health.leaderboard.id
+        var items: [HTML] = health.failingBuilds.prefix(3).map { failing in
+            let build: HTML = failing.build.map { "of build <code><bdi>\($0)</bdi></code>" } ?? "without a build"
+            return todoItem(
+                "Most runs of a build are rejected",
+                "On \(boardLabel(board)), \(Words.number(failing.rejectedCount)) of the last \(Words.number(failing.decidedCount)) runs \(build). If your verifier lacks its rules, update it and check them again.",
+                "View runs",
+                to: "\(runsPath(of: board))?\(queryString([("state", "rejected"), ("build", failing.build)]))",
+                kind: "button first")
+        }
+        guard health.isFilling, health.recordingByteCount > 0 else { return items }
+        items.append(
+            todoItem(
+                "Recordings are filling their space",
+                "Those on \(boardLabel(board)) take about \(Words.size(health.recordingByteCount)) of \(Words.size(health.recordingByteCountMax)). At the limit, new runs are refused. Let them expire\(health.expiresRecordings ? " sooner" : ""), which keeps their entries.",
+                "Change retention", to: "\(home)/leaderboards/\(Form.encoded(board))/definition"))
+        return items
+    }
+
     /// A working verifier has pending runs all the time, so they count only after five minutes.
     func todos(for notices: RunNotices) -> [HTML] {
-        var items = notices.troubles.map(todo)
+        var items = notices.troubles.map(todo) + notices.healths.flatMap(todos)
         for backlog in notices.backlogs {
             let board = backlog.leaderboard.id
             func add(_ count: Int, _ verifier: String, _ state: Run.State) {

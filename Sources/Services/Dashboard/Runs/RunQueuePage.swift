@@ -53,13 +53,38 @@ struct RunQueuePage: SimplePage {
         let cases: [HTML] = page.runs.map(article)
         let rule =
             definition.contest.runs?.verification == nil
-            ? "This leaderboard doesn’t verify new runs." : "The oldest come first, and verdicts are final."
+            ? "This leaderboard doesn’t verify new runs."
+            : "The oldest come first. A rejection can be taken back for seven days."
         return frame(
             "Runs on \(thisBoardText)", in: "Review", trail: boardTrail,
             heading: "<strong>Runs</strong> on \(thisBoard)",
             remark: "\(rule) <a href=\"/docs/run/run-queue\">About the queue</a>",
-            "\(notice)<nav class=\"seasons\" aria-label=\"States\"><ul>\(tabs)</ul></nav>\(only)\(cases)\(empty)\(more)",
-            overlays: toast(for: ["accept": "Run accepted.", "reject": "Run rejected."]))
+            "\(notice)<nav class=\"seasons\" aria-label=\"States\"><ul>\(tabs)</ul></nav>\(only)\(recheck)\(cases)\(empty)\(more)",
+            overlays: toast(for: ["accept": "Run accepted.", "reject": "Run rejected.", "reopen": reopened]))
+    }
+
+    private var reopened: HTML {
+        let count = query.integer("count", in: ClientNumber.safeCounts) ?? 0
+        let late = query.integer("late", in: ClientNumber.safeCounts) ?? 0
+        return
+            "\(Words.count(count, "run")) reopened.\(late > 0 ? " \(Words.number(late)) can’t count in a season that has closed." : "")"
+    }
+
+    /// Sends all rejected and expired runs, or those of a build or a period, to the verifier again.
+    private var recheck: HTML? {
+        guard mayChange, filter.user == nil, filter.state == .rejected || filter.state == .expired, !page.runs.isEmpty
+        else { return nil }
+        let mistake = mistake(if: form["do"] == "reopen" && !form.has("run"))
+        let typed = mistake.isMade ? mistake.typed : query
+        let inputs: [HTML] = [("build", "Build", "text"), ("from", "From", "date"), ("to", "To", "date")].map {
+            "<div class=\"input\"><label for=\"again-\($0)\">\($1)</label><input id=\"again-\($0)\" name=\"\($0)\" type=\"\($2)\" value=\"\(typed[$0] ?? "")\"></div>"
+        }
+        return """
+            <section><h2>Check runs again</h2>
+            <p class="soft small">For a verifier that was wrong or down. Leave the fields blank for all rejected and expired runs. Days are in UTC.</p>
+            <form class="inline" method="post" action="\(path)">\(hiddenInputs([("do", "reopen"), ("place", selection(filter.state))]))\(inputs)
+            <button class="button">Check again</button></form>\(mistake.message)</section>
+            """
     }
 
     private func article(_ run: Run) -> HTML {
@@ -76,7 +101,7 @@ struct RunQueuePage: SimplePage {
             <article class="case" aria-labelledby="\(run.id.description)">
               <header><h2 id="\(run.id.description)">\(link(to: text(of: run.user))) sent \(run.scoreText(in: definition))</h2>
               <p class="soft small">\(run.state.badge) \(facts)</p></header>
-              \(reason)\(evidence(run))\(mayChange && run.state.isWaiting ? choice(run) : nil)
+              \(reason)\(evidence(run))\(mayChange ? choice(run) : nil)
             </article>
             """
     }
@@ -101,9 +126,13 @@ struct RunQueuePage: SimplePage {
     }
 
     /// Two forms, so that pressing Enter after a reason can't accept the run.
-    private func choice(_ run: Run) -> HTML {
+    private func choice(_ run: Run) -> HTML? {
         let name = run.id.description
         let fields = [("run", name), ("place", selection(filter.state, after: filter.after))]
+        if run.state == .rejected || run.state == .expired {
+            return button("Reopen", to: path, fields + [("do", "reopen")])
+        }
+        guard run.state.isWaiting else { return nil }
         let mistake = mistake(if: form["run"] == name && form["do"] == "reject")
         return """
             \(button("Accept", to: path, fields + [("do", "accept")], kind: "button first"))
@@ -116,7 +145,37 @@ struct RunQueuePage: SimplePage {
 
     static func query(afterRefusing form: Form) -> Form { Form(form["place"] ?? "") }
 
+    /// A single run goes to the moderators, since the verifier would repeat its verdict.
+    private static func reopen(_ context: RequestContext) async throws -> Response {
+        func day(_ field: String) throws -> Int? {
+            try context.form.trimmed(field).map {
+                guard let time = Timestamp(rfc3339: $0 + "T00:00:00Z") else {
+                    throw AdminProblem(.invalidFields, "Enter a day such as 2031-03-03.")
+                }
+                return time.day
+            }
+        }
+        var selection = RunSelection()
+        if let name = context.form["run"] {
+            guard let run = RunID(name) else { throw AdminProblem.notFound }
+            (selection.run, selection.verifier) = (run, .moderator)
+        }
+        selection.build = context.form.trimmed("build")
+        guard selection.build?.utf8.count ?? 0 <= BuildRule.byteCountMax else {
+            throw AdminProblem(.invalidFields, "A build has up to \(BuildRule.byteCountMax) bytes.")
+        }
+        selection.from = try day("from").map { Timestamp(day: $0) }
+        selection.until = try day("to").map { Timestamp(day: $0 + 1) }
+        let total = try await context.actions.reopenRuns(selection, on: context.id, by: context.principal)
+        let counts: [(String, String?)] = [
+            ("done", "reopen"), ("count", "\(total.count)"), ("late", "\(total.lateCount)"),
+        ]
+        let user = query(afterRefusing: context.form)["user"]
+        return .redirect(to: "\(context.runsPath(of: context.id))?\(queryString([("user", user)] + counts))")
+    }
+
     static func submit(_ context: RequestContext) async throws -> Response {
+        if context.form["do"] == "reopen" { return try await reopen(context) }
         guard let run = context.form["run"].flatMap({ RunID($0) }),
             let kind = context.form["do"].flatMap(Verdict.Kind.init), kind != .review
         else { throw AdminProblem.notFound }
@@ -126,7 +185,7 @@ struct RunQueuePage: SimplePage {
         }
         let decided = try await context.actions.decideRun(
             run, Verdict(kind, reason: reason), on: context.id, by: context.principal)
-        // The leaderboard's rules may have changed while the run waited.
+        // Its level may have been cleared while the run waited.
         if kind == .accept, decided.state != .accepted {
             throw AdminProblem(.notPossible, "The run can’t count any more. \(decided.reason ?? "")")
         }

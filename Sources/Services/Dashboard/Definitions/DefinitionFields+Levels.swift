@@ -11,8 +11,7 @@ extension DefinitionFields {
         let list = FormBinder.List(
             field: fieldName(.standings), title: "Standings",
             blanks: [("Add overall standings", StandingsRule(dimension: levels.first?.1 ?? ""))])
-        form.card("Overall standings", "Rank players across all levels. In a sum, those who skip a level rank behind.")
-        {
+        form.card("Overall standings", "Rank players across all levels.") {
             form.optional(list, &standings) { rule(&$0, levels) }
             return standings.map { [$0.points == nil ? "Sum of scores" : "Points by place", "each \($0.dimension)"] }
                 ?? []
@@ -39,6 +38,12 @@ extension DefinitionFields {
             }
         }
         rule.points = isByPoints ? points : nil
+        form.shown(if: !isByPoints) {
+            form.toggle(
+                "levels_first", "Players who skip a level", &rule.ranksLevelsFirst, off: "get nothing for it",
+                on: "rank behind those who play it")
+        }
+        if isByPoints { rule.ranksLevelsFirst = true }
         form.input(
             "best", "Levels that count", &rule.bestCount, FieldFormat.count.optional,
             hint: "Optional. Only this many of each player’s best levels count.")

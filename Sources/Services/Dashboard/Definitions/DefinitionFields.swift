@@ -41,7 +41,9 @@ struct DefinitionFields {
         mainRanking(of: &definition)
         rankingsOff(of: &definition)
         submissions(&definition)
-        runs(&definition.contest.runs, windows)
+        var tournament = definition.contest.tournament
+        runs(&definition.contest.runs, &tournament, windows, levels)
+        definition.contest.tournament = tournament
         retention(&definition.expiry, hasSeasons: !windows.isEmpty)
     }
 
@@ -69,10 +71,14 @@ struct DefinitionFields {
                 limit("seasons_kept", "Past seasons to keep", &expiry.seasonsKept)
                 return hasSeasons || expiry.seasonsKept != nil
             }
+            limit(
+                "attachment_days", "Remove recordings and ghosts after", &expiry.attachmentDays,
+                hint: "Days. Their entries stay.")
             if expiry.isEmpty { return ["Keep everything"] }
             return [
                 expiry.idleDays.map { "Inactive players for \(Words.count($0, "day"))" } ?? "",
                 expiry.seasonsKept.map { Words.count($0, "past season") } ?? "",
+                expiry.attachmentDays.map { "Attachments for \(Words.count($0, "day"))" } ?? "",
             ]
         }
     }

@@ -4,6 +4,7 @@ import ShardModel
 /// A starting point for a new leaderboard. Raw values appear in links.
 enum Template: String, CaseIterable {
     case timeTrial = "time-trial"
+    case dailyChallenge = "daily-challenge"
     case weeklyLeague = "weekly-league"
     case clanWar = "clan-war"
     case blank
@@ -19,6 +20,8 @@ enum Template: String, CaseIterable {
     var about: (id: String, title: String, summary: String) {
         switch self {
         case .timeTrial: ("time-trial", "Time trial", "The fastest lap on each track, weekly and all-time.")
+        case .dailyChallenge:
+            ("daily", "Daily challenge", "One seed for everybody each day, and a weekly table of each day’s best.")
         case .weeklyLeague: ("league", "Weekly league", "Cohorts of 30 play for prizes and promotion.")
         case .clanWar: ("clan-war", "Clan war", "Clans compete weekly with their top ten members’ points.")
         case .blank: ("", "From scratch", "Every option, including events and tournaments.")
@@ -38,6 +41,18 @@ enum Template: String, CaseIterable {
             (definition.dimensions, definition.runDimensions) = (["track"], ["track"])
             definition.contest.standings = StandingsRule(dimension: "track")
             definition.contest.allowsOnlyDeclaredLevels = true
+        case .dailyChallenge:
+            var (runs, standings) = (RunRule(), StandingsRule(dimension: "day"))
+            (runs.isRequired, runs.seed, runs.window) = (true, .season, "daily")
+            (runs.options.withholdsRecordings, runs.options.dimension) = (true, standings.dimension)
+            standings.ranksLevelsFirst = false
+            (definition.dimensions, definition.runDimensions) = ([standings.dimension], [standings.dimension])
+            (definition.contest.runs, definition.contest.standings) = (runs, standings)
+            (definition.contest.rankingsOff, definition.expiry.attachmentDays) = (.allTime, 30)
+            definition.columns[0].minimum = .integer(0)
+            var champion = reward("champion", rank: 1, coins: 500)
+            champion.isForStandings = true
+            definition.contest.rewards = [champion]
         case .weeklyLeague:
             var tournament = Tournament(window: Self.window)
             (tournament.cohortSize, tournament.leagues) = (30, Self.leagues)
@@ -59,7 +74,12 @@ enum Template: String, CaseIterable {
         if definition.columns[0].operator == .sum { definition.columns[0].minimum = .integer(0) }
         definition.title = about.title
         definition.attachmentByteCountMax = 64 << 10
-        definition.windows = [WindowDefinition(name: Self.window, schedule: .every(.weekly), timeZone: timeZone)]
+        // A run that starts before midnight has this long to finish.
+        let grace = Duration.seconds(definition.contest.runs == nil ? 0 : 600)
+        let daily = definition.contest.runs?.window.map { [($0, CalendarCycle(.day))] } ?? []
+        definition.windows = (daily + [(Self.window, .weekly)]).map {
+            WindowDefinition(name: $0, schedule: .every($1), timeZone: timeZone, grace: grace)
+        }
         return definition
     }
 
@@ -69,7 +89,7 @@ enum Template: String, CaseIterable {
         let best = ReviewRule(.beyond, 10_000, .hide)
         return switch self {
         case .blank: Safeguards()
-        case .timeTrial: Safeguards(rules: [best], isRequired: true)
+        case .timeTrial, .dailyChallenge: Safeguards(rules: [best], isRequired: true)
         case .weeklyLeague, .clanWar: Safeguards(rules: [best, Safeguards.usualPace], isRequired: true)
         }
     }

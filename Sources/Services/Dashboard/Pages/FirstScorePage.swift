@@ -100,7 +100,7 @@ struct FirstScorePage: DashboardPage {
 
     private var placeholders: HTML {
         let definition = board.definition
-        let names = definition.dimensions.filter { !definition.isCohort($0) }
+        let names = definition.dimensionsOfScores
         let values = names.isEmpty ? "" : " and " + names.joined(separator: ", ")
         let unit = definition.formatter().unitsPerSecond.map {
             " Times are in \($0 == 1 ? "seconds" : "milliseconds")."

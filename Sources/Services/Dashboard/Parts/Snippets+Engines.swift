@@ -13,16 +13,15 @@ extension Snippets {
     private var javaScript: HTML {
         let details = details(dimensions: { "dimensions: { \($0) }" }, build: { "build: \($0)" })
         return """
-            import { Laurel } from '\(url)/sdk/game.js'
+            import { Laurel } from '\(url)/sdk/\(startsRun ? "runs" : "game").js'
 
             // \(Self.start)
             const laurel = new Laurel({ url: '\(url)', project: '\(project)', publishableKey: '\(key)' })
             const me = await laurel.signIn()
             const board = laurel.leaderboard('\(board)')
 
-            // \(Self.finish)
-            \(joining("await board.join(me.user)"))\
-            const place = await board.submit(me.user, \(score)\(details.map { ", { \($0) }" } ?? ""))
+            \(round("//", join: "await board.join(me.user)", start: "const run = await board.startRun(me.user\(details.map { ", { \($0) }" } ?? ""))"))\
+            const place = await board.submit(me.user, \(score)\(adding("run: run.ticket", to: details).map { ", { \($0) }" } ?? ""))
             console.log(place)
             """
     }
@@ -36,9 +35,8 @@ extension Snippets {
             await Laurel.sign_in()
             var board := Laurel.leaderboard("\(board)")
 
-            # \(Self.finish)
-            \(joining("await board.join()"))\
-            var place := await board.submit(\(score)\(details.map { ", {\($0)}" } ?? ""))
+            \(round("#", join: "await board.join()", start: "var run := await board.start_run(\(details.map { "{\($0)}" } ?? ""))"))\
+            var place := await board.submit(\(score)\(adding("\"run\": run.ticket", to: details).map { ", {\($0)}" } ?? ""))
             print(place.error.detail if place.error else str(place.rank))
             """
     }
@@ -47,6 +45,9 @@ extension Snippets {
         let details = details(
             pair: { "[\($0)] = \($1)" }, dimensions: { "Dimensions = new Dictionary<string, string> { \($0) }" },
             build: { "Build = \($0)" })
+        let start = self.details(
+            pair: { "[\($0)] = \($1)" }, dimensions: { "dimensions: new Dictionary<string, string> { \($0) }" },
+            build: { "build: \($0)" })
         let score = values.count == 1 ? score : "new Score[] { \(values.joined(separator: ", ")) }"
         return """
             \(dimensions.isEmpty ? "" : "using System.Collections.Generic;\n")using Laurel;
@@ -58,9 +59,8 @@ extension Snippets {
             var me = await laurel.SignInAsync();
             var board = laurel.Leaderboard("\(board)");
 
-            // \(Self.finish)
-            \(joining("await board.JoinAsync(me.User);"))\
-            var place = await board.SubmitAsync(me.User, \(score)\(details.map { ", new Details { \($0) }" } ?? ""));
+            \(round("//", join: "await board.JoinAsync(me.User);", start: "var run = await board.StartRunAsync(me.User\(start.map { ", \($0)" } ?? ""));"))\
+            var place = await board.SubmitAsync(me.User, \(score)\(adding("Run = run.Ticket", to: details).map { ", new Details { \($0) }" } ?? ""));
             Debug.Log(place.Rank);
             """
     }
@@ -79,9 +79,8 @@ extension Snippets {
             let me = try await laurel.signIn()
             let board = laurel.leaderboard("\(board)")
 
-            // \(Self.finish)
-            \(joining("_ = try await board.join(user: me.user)"))\
-            let place = try await board.submit(user: me.user, \(label): \(score)\(details.map { ", \($0)" } ?? ""))
+            \(round("//", join: "_ = try await board.join(user: me.user)", start: "let run = try await board.startRun(user: me.user\(details.map { ", \($0)" } ?? ""))"))\
+            let place = try await board.submit(user: me.user, \(label): \(score)\(adding("run: run.ticket", to: details).map { ", \($0)" } ?? ""))
             print(place)
             """
     }
@@ -96,12 +95,20 @@ extension Snippets {
             me = laurel.sign_in()
             board = laurel.leaderboard("\(board)")
 
-            # \(Self.finish)
-            \(joining("board.join(me.user)"))\
-            place = board.submit(me.user, \(score)\(details.map { ", \($0)" } ?? ""))
+            \(round("#", join: "board.join(me.user)", start: "run = board.start_run(me.user\(details.map { ", \($0)" } ?? ""))"))\
+            place = board.submit(me.user, \(score)\(adding("run=run.ticket", to: details).map { ", \($0)" } ?? ""))
             print(place.rank)
             """
     }
 
-    private func joining(_ line: String) -> String { needsJoining ? line + "\n" : "" }
+    /// The lines between the set-up and the submission.
+    private func round(_ comment: String, join: String, start: String) -> String {
+        let (joining, finish) = (needsJoining ? join + "\n" : "", "\(comment) \(Self.finish)\n")
+        guard startsRun else { return finish + joining }
+        return "\(comment) When a round starts, with its seed for all randomness:\n\(joining)\(start)\n\n\(finish)"
+    }
+
+    private func adding(_ ticket: String, to details: String?) -> String? {
+        startsRun ? (details.map { $0 + ", " } ?? "") + ticket : details
+    }
 }

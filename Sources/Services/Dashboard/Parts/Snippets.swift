@@ -15,6 +15,7 @@ struct Snippets {
     let values: [String]
     let dimensions: [(name: String, value: String)]
     let needsJoining: Bool
+    let startsRun: Bool
     private let needsBuild: Bool
 
     /// Precondition: the leaderboard has a valid id, which needs no quoting.
@@ -31,11 +32,12 @@ struct Snippets {
         values = definition.columns.indices.map {
             Words.plain(definition.sampleValue(column: $0, best: $0 == 0 ? best : nil))
         }
-        dimensions = definition.dimensions.filter { !definition.isCohort($0) }.map {
+        dimensions = definition.dimensionsOfScores.map {
             ($0, levels[$0] ?? definition.allowedValues[$0]?.first ?? "example")
         }
         needsJoining = definition.contest.tournament?.needsJoining == true
         needsBuild = definition.contest.builds.isRequired
+        startsRun = definition.contest.runs != nil
     }
 
     /// A number, or an array if there are several columns.
@@ -125,6 +127,9 @@ struct Snippets {
 }
 
 extension LeaderboardDefinition {
+    /// Those whose values a game sends, and Laurel doesn't choose.
+    var dimensionsOfScores: [String] { dimensions.filter { !isCohort($0) && $0 != contest.runs?.options.dimension } }
+
     /// 120 points or two minutes, moved into the column's range and well short of the best believable score.
     fileprivate func sampleValue(column index: Int, best: Double?) -> Column.Value {
         var usual = 120 * (formatter(column: index).unitsPerSecond ?? 1)

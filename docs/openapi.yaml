@@ -559,7 +559,7 @@ paths:
     get:
       operationId: getAttachment
       summary: Download the attachment of a user's entry.
-      description: Fails with `unknown_user` if the ranking has no such entry, and with `attachment_not_found` if the entry has no attachment.
+      description: Fails with `unknown_user` if the ranking has no such entry, with `attachment_not_found` if the entry has no attachment, and with `recording_withheld` while other players can still play its seed.
       parameters:
         - $ref: "#/components/parameters/query_at"
         - $ref: "#/components/parameters/query_window"
@@ -1751,7 +1751,7 @@ paths:
     post:
       operationId: startRun
       summary: Start a run, and get its ticket and seed. Safe to retry.
-      description: Requires the same scope as a score. Submit the ticket as the score's `run`.
+      description: Requires the same scope as a score. Submit the ticket as the score's `run`. Fails as the score would if the build is refused or the player has no attempts left.
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/NewRun"}}}}
       responses:
         "200": {description: "The ticket.", content: {application/json: {schema: {$ref: "#/components/schemas/RunTicket"}}}}
@@ -1767,6 +1767,17 @@ paths:
         - $ref: "#/components/parameters/query_cursor"
       responses:
         "200": {description: "A page of runs.", content: {application/json: {schema: {$ref: "#/components/schemas/RunPage"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/leaderboards/{id}/runs/reopen:
+    parameters:
+      - $ref: "#/components/parameters/id"
+    post:
+      operationId: reopenRuns
+      summary: Let rejected and expired runs wait for a verdict again.
+      description: Requires the `admin` scope. Such runs are kept for seven days. An empty object selects all of them.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/RunSelection"}}}}
+      responses:
+        "200": {description: "How many runs wait again.", content: {application/json: {schema: {$ref: "#/components/schemas/ReopenedRuns"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/leaderboards/{id}/runs/{run}:
     parameters:
@@ -1797,10 +1808,10 @@ paths:
     post:
       operationId: decideRun
       summary: Accept or reject a run, or pass it to a moderator. Safe to retry.
-      description: Requires the `admin` scope. Fails with `run_decided` if the run has expired or has a different final verdict.
+      description: Requires the `admin` scope. Fails with `run_decided` if the run has expired or has a different verdict, until it is reopened.
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/RunVerdict"}}}}
       responses:
-        "200": {description: "The run. Check its `state`: after `accept`, it is `rejected` or `expired` if the leaderboard no longer allows the score.", content: {application/json: {schema: {$ref: "#/components/schemas/Run"}}}}
+        "200": {description: "The run. Check its `state`: after `accept`, it is `rejected` or `expired` if a moderator has removed the score meanwhile, or its condition no longer holds.", content: {application/json: {schema: {$ref: "#/components/schemas/Run"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/leaderboards/{id}/levels:
     parameters:
@@ -2506,6 +2517,8 @@ components:
             dimensions: {type: object, additionalProperties: {type: string}, description: Only with `Laurel-Export`.}
             display: {type: string, description: "The formatted score, such as `1:23.456`. Present if a column has a `format` or `unit`."}
             attachment_bytes: {type: integer, minimum: 1, description: "The size of the entry's attachment, if it has one."}
+            seed: {type: string, description: "The seed with which its attachment was played. Omitted while the recording is withheld."}
+            build: {type: string, description: "The build with which its attachment was played, on a leaderboard with `runs`."}
             relative_rank: {type: integer, description: "The rank among friends, in a circle, or among the requested users if `sorted` is set."}
             moved: {type: [integer, "null"], description: "The number of places gained, if `since` is set. Null for a new entry."}
     Profile:
@@ -3514,6 +3527,7 @@ components:
           properties:
             idle_days: {type: [integer, "null"], minimum: 1, maximum: 3650, description: Removes users from open rankings after this many days without a score.}
             seasons_kept: {type: [integer, "null"], minimum: 1, maximum: 1000, description: The number of past seasons retained per window.}
+            attachment_days: {type: [integer, "null"], minimum: 1, maximum: 3650, description: "Removes attachments this many days after their scores, or after the end of a closed season. Their entries stay."}
         builds: {$ref: "#/components/schemas/Builds"}
         tournament: {$ref: "#/components/schemas/Tournament"}
         rewards: {type: [array, "null"], maxItems: 64, items: {$ref: "#/components/schemas/Reward"}, description: Each player receives the first reward that they qualify for.}
@@ -3534,6 +3548,10 @@ components:
         seed: {enum: [fresh, season], default: fresh, description: "A new seed for each run, or the same for everybody in a season."}
         window: {type: [string, "null"], description: The window of a `season` seed. Defaults to the first.}
         ticket_seconds: {type: integer, minimum: 10, maximum: 604800, default: 3600, description: How long a ticket is valid.}
+        recordings: {enum: [public, after_season], default: public, description: "With `after_season`, other players can't read a recording or its seed while that seed can be played."}
+        attempt: {enum: [score, start], default: score, description: "When a run uses one of a tournament's attempts."}
+        dimension: {type: [string, "null"], description: "A run dimension whose value is the season of the seed, so that standings can add up seasons."}
+        penalty_seconds: {type: integer, minimum: 0, maximum: 604800, default: 0, description: "How far a time may exceed the age of its ticket."}
         verify: {$ref: "#/components/schemas/RunVerification"}
     RunVerification:
       type: [object, "null"]
@@ -3550,6 +3568,7 @@ components:
       properties:
         user: {$ref: "#/components/schemas/User"}
         dimensions: {type: [object, "null"], maxProperties: 4, additionalProperties: {type: [string, "null"], minLength: 1, maxLength: 64}, description: "The level, as in the score."}
+        build: {type: [string, "null"], minLength: 1, maxLength: 64, description: "The game's build. The score must name the same, and counts even if the build is refused by then."}
     RunTicket:
       type: object
       required: [ticket, seed, expires_at]
@@ -3579,6 +3598,23 @@ components:
             expires_at: {type: string, format: date-time, description: The deadline for a verdict.}
             reason: {type: string}
             decided_at: {type: string, format: date-time}
+            windows: {type: array, items: {$ref: "#/components/schemas/WindowOutcome"}, description: "As in a score's response. Until it is accepted, the ranks are those that it would have had on arrival."}
+            levels: {type: array, maxItems: 4, items: {$ref: "#/components/schemas/LevelOutcome"}, description: The same for its levels. Omitted if it has none.}
+    RunSelection:
+      type: object
+      additionalProperties: false
+      properties:
+        run: {type: [string, "null"], description: Only the run with this ID.}
+        build: {type: [string, "null"], minLength: 1, maxLength: 64, description: Only the runs of this build.}
+        from: {type: [string, "null"], format: date-time, description: Only scores from this time on.}
+        until: {type: [string, "null"], format: date-time, description: Only scores before this time.}
+        by: {enum: [server, moderator, null], description: "Who decides them. Defaults to the leaderboard's verifier. Without `run`, the server gets none that a moderator has rejected."}
+    ReopenedRuns:
+      type: object
+      required: [reopened, late]
+      properties:
+        reopened: {type: integer, minimum: 0}
+        late: {type: integer, minimum: 0, description: "How many of them can't count in one of their seasons, because it has closed."}
     RunPage:
       type: object
       required: [runs, next]
@@ -3652,6 +3688,7 @@ components:
         by: {enum: [sum, points], description: "With `sum`, players with more levels rank first. With `points`, countback breaks ties. The default is `points` if any are listed."}
         points: {type: [array, "null"], minItems: 1, maxItems: 100, items: {type: integer, minimum: 0, maximum: 1000000}, description: "For each place on a level, from the first. None may be higher than the one before."}
         best: {type: [integer, "null"], minimum: 1, maximum: 1000, description: "Only this many of a player's levels count, the best first."}
+        levels_first: {type: boolean, default: true, description: "If false, a sum ranks by its total alone. High scores must win."}
         levels: {type: [array, "null"], maxItems: 1000, items: {$ref: "#/components/schemas/LevelScoring"}, description: The levels that count differently.}
     LevelScoring:
       type: object

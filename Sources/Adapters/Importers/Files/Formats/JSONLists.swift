@@ -26,6 +26,9 @@ struct JSONLists: ScoreSource {
         case array([Cell])
     }
 
+    /// The file has too many lists or too long a row to be of this kind.
+    private struct OtherShape: Error {}
+
     private static let listCountMax = 1000
     /// Nested objects of numbers are usually something else, such as settings.
     private static let usualEndings = [
@@ -49,7 +52,14 @@ struct JSONLists: ScoreSource {
     /// Nil if the file has no such rows, or is malformed.
     init?(_ open: @escaping () throws -> ByteStream, _ options: ImportOptions, _ budget: ReadBudget) throws {
         (self.open, self.budget) = (open, budget)
-        guard let lists = try? survey() else { return nil }
+        let lists: [String: List]
+        do {
+            lists = try survey()
+        } catch is OtherShape {
+            return nil
+        } catch let problem as ImportProblem where problem.code == .invalidJSON {
+            return nil
+        }
         let candidates = lists.filter { title, list in
             let isUsual =
                 title == "." || !list.isKeyed || Self.usualEndings.contains { title.lowercased().hasSuffix($0) }
@@ -86,7 +96,7 @@ struct JSONLists: ScoreSource {
     private func survey() throws -> [String: List] {
         var lists: [String: List] = [:]
         try forEachItem { place, item in
-            guard lists[place] != nil || lists.count < Self.listCountMax else { throw JSONRecord.tooManyNames }
+            guard lists[place] != nil || lists.count < Self.listCountMax else { throw OtherShape() }
             switch item {
             case .object: lists[place, default: List(isKeyed: true, first: [])].objectCount += 1
             case .member(let name, let cell):
@@ -129,7 +139,7 @@ struct JSONLists: ScoreSource {
                 cells.append(cell)
                 byteCount += cell.text.utf8.count
                 guard cells.count <= FileLimits.columnCountMax, byteCount <= FileLimits.rowByteCountMax else {
-                    throw JSONRecord.tooManyNames
+                    throw OtherShape()
                 }
             }
             if !cells.isEmpty { try body(place, .array(cells)) }

@@ -94,7 +94,7 @@ final class JSONStream {
     }
 
     private func malformed(_ message: String, linesAhead: Int = 0) -> ImportProblem {
-        ImportProblem("Line \(line + linesAhead) isn't JSON with scores. \(message)")
+        ImportProblem("Line \(line + linesAhead) isn't JSON with scores. \(message)", code: .invalidJSON)
     }
 }
 

@@ -4,8 +4,8 @@ import ShardModel
 /// Finds the lines of an upload whose scores a deletion, a clear or a restore has removed since an earlier attempt.
 ///
 /// The table has only the last line and its time. So once a loss is possible, the upload goes on with idempotency keys.
-/// Its entry then stays as it is, and all that it covers has arrived before the loss. Nothing is stored about the loss
-/// itself, so after an undo the entry covers the lines again.
+/// Its entry then stays as it is, and all that it covers has arrived before the loss. The leaderboard tells what is
+/// lost, so after an undo the entry covers the lines again.
 struct UploadLosses {
     private struct Target {
         /// Nil if it is deleted.
@@ -14,6 +14,8 @@ struct UploadLosses {
         let progress: UploadTable.Progress?
         /// Whether those attempts went to another copy of the leaderboard.
         var isReplaced = false
+        /// If a restore has replaced that copy, the prefix of the progress that its backup had.
+        var restoredPrefix: String?
         /// Empty for the copy that came before all clears.
         var copyName = ""
     }
@@ -36,6 +38,7 @@ struct UploadLosses {
         if stored(UploadTable.overflow(ofUpload: name)) != nil { return true }
         if let time = stored(name)?.time {
             if shard.numbers.trash.all(of: project).contains(where: { $0.deletedAt >= time }) { return true }
+            if let loss = stored(UploadTable.lastLoss(of: project)), loss.time >= time { return true }
         } else if shard.moves.homes.isEmpty {
             return false
         }
@@ -58,6 +61,15 @@ struct UploadLosses {
         guard let time = target.progress?.time else { return false }
         guard let whole = target.whole, !target.isReplaced else { return true }
         return lastClear(ofLevelsOf: index, in: whole).map { $0 >= time } == true
+    }
+
+    /// The prefix of the entries that still cover a submission for which `isGone` is true, if there may be any.
+    mutating func restoredPrefix(of index: Int) -> String? {
+        let target = target(of: index)
+        guard let prefix = target.restoredPrefix, let whole = target.whole, let time = target.progress?.time else {
+            return nil
+        }
+        return lastClear(ofLevelsOf: index, in: whole).map { $0 >= time } == true ? nil : prefix
     }
 
     /// The part of a submission's idempotency key that changes with each clear. Keys outlast a clear, but not a deletion.
@@ -84,7 +96,11 @@ struct UploadLosses {
             whole: shard.inMemory(key), progress: names.compactMap { stored(prefix + $0) }.max { $0.time < $1.time })
         if let whole = target.whole {
             if let time = target.progress?.time {
-                target.isReplaced = time < whole.createdAt || whole.absences.include(time)
+                let absence = whole.absences.first { [$0].include(time) }
+                target.isReplaced = time < whole.createdAt || absence != nil
+                if let absence, time >= whole.createdAt {
+                    target.restoredPrefix = UploadTable.prefix(ofRestored: key, at: absence.end)
+                }
             }
             if let first = whole.lineage?.createdAt, first != whole.createdAt {
                 target.copyName = "c\(String(whole.createdAt.milliseconds, radix: 36))."

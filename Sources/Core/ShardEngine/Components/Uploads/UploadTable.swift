@@ -66,6 +66,14 @@ struct UploadTable {
     /// The same for one upload, whose own entry no longer changes.
     static func overflow(ofUpload name: String) -> String { "\(name)\nkeys" }
 
+    /// An entry with the time at which one of a project's leaderboards last lost scores without going into the trash.
+    static func lastLoss(of project: String) -> String { "\(project)/\n\nloss" }
+
+    /// What precedes the names of uploads as far as they had come in the backup of a restored leaderboard.
+    static func prefix(ofRestored key: LeaderboardKey, at time: Timestamp) -> String {
+        "\(prefix(ofMoved: key))\n\(time.milliseconds)\n"
+    }
+
     /// What precedes the names of uploads to a leaderboard from another region. Its lines have their own progress,
     /// because another shard has processed them. The prefix alone is an entry too, which expires after all that came along.
     static func prefix(ofMoved key: LeaderboardKey) -> String { "\(key.project)/\n\(key.id)\n" }
@@ -103,7 +111,7 @@ struct UploadTable {
     }
 
     /// Sorted by name, because the order of a dictionary must not affect anything stored or hashed.
-    private var sorted: [(String, Progress)] { uploads.sorted { $0.key < $1.key }.map { ($0.key, $0.value) } }
+    var sorted: [(String, Progress)] { uploads.sorted { $0.key < $1.key }.map { ($0.key, $0.value) } }
 
     var encoded: [UInt8] {
         var writer = ByteWriter()

@@ -103,19 +103,55 @@ package struct Uploads {
                 ? UploadTable.overflow(of: project) : UploadTable.overflow(ofUpload: "\(project)/\(own)")
         }
         var losses = UploadLosses(of: upload, batch, project: project, in: shard)
-        for index in indices where losses.isGone(index) { attempts.places[index] = attempts.all.count }
-        attempts.all.append(UploadAttempt(name: "\(project)/\(own)", covered: 0, at: now))
+        var places: [String?: Int] = [:]
+        for index in indices where losses.isGone(index) {
+            let prefix = losses.restoredPrefix(of: index)
+            if places[prefix] == nil {
+                places[prefix] = attempts.all.count
+                attempts.all.append(
+                    prefix.map(attempt) ?? UploadAttempt(name: "\(project)/\(own)", covered: 0, at: now))
+            }
+            attempts.places[index] = places[prefix]
+        }
         return attempts
     }
 
     func finish(_ attempts: Attempts, into record: inout RecordBuilder) {
         if attempts.hasKeys {
-            if let name = attempts.overflow { apply(shard.log(UploadOperation(upload: name, line: 1), into: &record)) }
+            if let name = attempts.overflow { log(UploadOperation(upload: name, line: 1), into: &record) }
             return
         }
         for attempt in attempts.all {
-            for operation in attempt.operations { apply(shard.log(operation, into: &record)) }
+            for operation in attempt.operations { log(operation, into: &record) }
         }
+    }
+
+    /// What to log with a restore, for the uploads that went on after its backup.
+    ///
+    /// - Parameter backup: the progress that followed the leaderboard out of the backup, which is from `moment`
+    func operations(restoring backup: UploadTable?, of key: LeaderboardKey, from moment: Timestamp, at now: Timestamp)
+        -> [UploadOperation]
+    {
+        guard table.share[key.project] > 0 else { return [] }
+        let (moved, restored) = (UploadTable.prefix(ofMoved: key), UploadTable.prefix(ofRestored: key, at: now))
+        var operations = [UploadOperation(upload: UploadTable.lastLoss(of: key.project), line: 1)]
+        for (name, progress) in backup?.sorted ?? [] where name.utf8.starts(with: moved.utf8) {
+            let rest = name.utf8.dropFirst(moved.utf8.count)
+            let upload = String(decoding: rest.prefix { $0 != UInt8(ascii: "\n") }, as: UTF8.self)
+            let present =
+                table.progress(of: moved + upload, at: now) ?? table.progress(of: "\(key.project)/\(upload)", at: now)
+            // If the backup's entry had expired by then, another upload has the name.
+            guard !upload.isEmpty, let time = present?.time, time > moment,
+                backup?.progress(of: moved + upload, at: time) != nil
+            else { continue }
+            operations.append(
+                UploadOperation(upload: restored + String(decoding: rest, as: UTF8.self), line: progress.line))
+        }
+        return operations
+    }
+
+    func log(_ operation: UploadOperation, into record: inout RecordBuilder) {
+        apply(shard.log(operation, into: &record))
     }
 
     func apply(_ operation: UploadOperation) {
@@ -136,11 +172,15 @@ extension Uploads: ShardComponent {
     func handle(_ event: LifecycleEvent, into record: inout RecordBuilder) {
         switch event {
         case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .erasure, .selfErasure,
-            .projectErasure, .closing, .rewrite, .retirement, .levelClear:
+            .projectErasure, .closing, .rewrite, .retirement:
             break
+        // A batch with only the lines of other leaderboards must not renew an upload's entry after this.
+        case .levelClear(let whole, _):
+            guard table.share[whole.key.project] > 0 else { return }
+            log(UploadOperation(upload: UploadTable.lastLoss(of: whole.key.project), line: 1), into: &record)
         case .purge(let project):
             guard table.share[project] > 0 else { return }
-            apply(shard.log(UploadOperation(upload: UploadTable.overflow(of: project), line: 0), into: &record))
+            log(UploadOperation(upload: UploadTable.overflow(of: project), line: 0), into: &record)
         }
     }
 
@@ -165,7 +205,7 @@ extension Uploads: ManifestTable {
 
     /// Logs that a moved leaderboard's progress counts.
     func accept(movedPrefix prefix: String, into record: inout RecordBuilder) {
-        apply(shard.log(UploadOperation(upload: prefix, line: Self.acceptedLine), into: &record))
+        log(UploadOperation(upload: prefix, line: Self.acceptedLine), into: &record)
     }
 
     func dropMoved(by division: Division) { table.keep { shard.keeps($0, after: division) } }

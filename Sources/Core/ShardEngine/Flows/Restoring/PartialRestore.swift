@@ -98,7 +98,13 @@ package struct PartialRestore {
         try shard.requireRoomForLeaderboard(in: batch.keys[0].project)
         let present = survey(batch, at: record.time)
         guard present.isComplete, present.fingerprint == commit.fingerprint else { return .newCommitments }
-        if batch.isDefined { try shard.adoptions.reserveRoom(toTakeOver: batch.keys[0], &record) }
+        var uploads: [UploadOperation] = []
+        if batch.isDefined {
+            try shard.adoptions.reserveRoom(toTakeOver: batch.keys[0], &record)
+            uploads = shard.uploads.operations(
+                restoring: parcel.boards.uploads, of: batch.keys[0], from: batch.moment, at: record.time)
+            try record.reserve(uploads.reduce(record.reservedByteCount) { $0 + $1.upload.utf8.count + 16 })
+        }
         var operation = RestoreOperation(label: commit.label)
         let sets = Set(parcel.boards.leaderboards.filter(\.isPlainSet).map(\.key))
         let keys = batch.keys.filter { key in
@@ -133,6 +139,7 @@ package struct PartialRestore {
             shard.adoptions.takeOverCases(under: batch.keys[0], &record)
             shard.tombstones.markReplacedCopies(of: batch.keys[0], into: &record)
             shard.trash.noteAbsence(since: batch.moment, of: shard.residentLeaderboard(operation.announced), &record)
+            for upload in uploads { shard.uploads.log(upload, into: &record) }
         }
         return .done(restored: operation.keys)
     }

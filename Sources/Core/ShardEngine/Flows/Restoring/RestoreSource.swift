@@ -185,6 +185,7 @@ package struct RestoreSource {
                 guard answer.leaderboard == whole.number else { return }
                 parcel.requests.append(Parcel.Request(name: name, key: whole.key, answer: answer))
             }
+            parcel.movedUploads = shard.uploads.table.following(whole.key, at: shard.time).encoded
         }
         let stored = LeaderboardLoader(limits: shard.limits, inMemory: pieces)
         return (try values.encoded + parcel.pack(with: stored), staged)

@@ -1,7 +1,9 @@
 """Files with levels, in the command, the dashboard and uploads."""
 
+import hashlib
 import io
 import json
+import re
 from typing import Any
 
 import openpyxl
@@ -174,6 +176,59 @@ class Levels(FileTest):
         self.assertIn("0 scores imported", self.load(rows))
         self.assertEqual(self.levels(), {"alps": {"ann": 1}, "oval": {"ann": 2}})
 
+    def test_a_purged_level_is_imported_again(self) -> None:
+        rows = "track,user,score,date / alps,ann,1,2024-05-01 / oval,ann,2,2024-05-02 / alps,bob,3,"
+        for board, load in (("command", lambda: self.command(rows, "--add")), ("form", lambda: self.load(table(rows)))):
+            with self.subTest(board):
+                self.create(board, columns=SUM, dimensions=[TRACK])
+                load()
+                for _ in range(2):
+                    self.call_api("DELETE", f"/v1/leaderboards/{board}/levels/alps?purge=true")
+                    self.assertEqual(self.levels(), {"oval": {"ann": 2}})
+                    self.assertRegex(load(), "2 entered, 0 changed nothing, 1 were imported before, 0 refused|2 scores imported")
+                    self.assertRegex(load(), "3 were imported before, 0 refused|0 scores imported")
+                    self.assertEqual(self.levels(), {"alps": {"ann": 1, "bob": 3}, "oval": {"ann": 2}})
+
+    def test_an_import_that_0_3_0_began_after_a_clear_counts_once(self) -> None:
+        self.create(columns=SUM, dimensions=[TRACK])
+        self.submit("old", 1, "race", dimensions={"track": "alps"})
+        self.do("POST", "/v1/leaderboards/race/levels/alps/clear")
+        rows = "track,user,score / oval,ann,2 / alps,ann,1 / alps,bob,3"
+        lines = re.findall(r"row \d: +(\{.*)", self.command(rows, "--dry-run"))
+        digest = hashlib.sha256(("".join(lines) + self.do("GET", "/v1/leaderboards/race")["created_at"]).encode()).hexdigest()
+        self.send_with_key(f"import-{digest[:32]}-0-0", {"updates": [json.loads(line) for line in lines[:2]]})
+        self.assertIn("1 entered, 0 changed nothing, 2 were imported before", self.command(rows, "--add"))
+        self.assertEqual(self.levels(), {"alps": {"ann": 1, "bob": 3}, "oval": {"ann": 2}})
+
+    def test_other_keys_outlast_a_clear(self) -> None:
+        self.create(columns=SUM, dimensions=[TRACK])
+        score = {"leaderboard": "race", "user": "ann", "score": 1, "dimensions": {"track": "alps"}}
+        self.send_with_key("import-7", score)
+        self.do("POST", "/v1/leaderboards/race/levels/alps/clear")
+        self.assertTrue(self.send_with_key("import-7", score)["replayed"])
+
+    def send_with_key(self, key: str, body: object) -> Any:
+        client = self.connect()
+        headers = {"X-Api-Key": self.key, "Content-Type": "application/json", "Idempotency-Key": key}
+        client.request("POST", "/v1/scores/update", json.dumps(body).encode(), headers)
+        return json.load(client.getresponse())
+
+    def test_a_file_whose_columns_or_leaderboard_do_not_fit_gets_its_error(self) -> None:
+        self.create("wide", columns=[{"name": "points"}, {"name": "laps"}], dimensions=[TRACK])
+        self.create(dimensions=[TRACK])
+        for flags in ([], ["--level=above"]):
+            with self.subTest(flags):
+                self.assertIn("--user", self.command("track,x,score / alps,ann,1 / ,bob,2", *flags, code=1))
+                for board, words in (("no/id", "isn't 1 to 128"), ("wide", "--score")):
+                    for rows in (f"race,alps,ann,1 / {board},alps,bob,2", f"{board},alps,bob,2 / race,alps,ann,1"):
+                        done = self.laurel("import", "-", *flags, text=table(f"leaderboard,track,user,score / {rows}"))
+                        self.assertNotEqual(done.returncode, 0, done.stdout)
+                        self.assertIn(words, done.stderr)
+                self.assertEqual(self.top(), [])
+        self.assertIn("Choose the player column", self.send({"file": "track,x,score\nalps,ann,1"}))
+        result = self.upload("leaderboard,track,user,score / no/id,alps,bob,2 / race,alps,ann,1", "level=above")
+        self.assertEqual((result["accepted"], [error["line"] for error in result["errors"]]), (1, [2]))
+
     def test_an_export_of_standings_names_its_columns(self) -> None:
         for board, rule, heading in (("sums", {}, "total"), ("cup", {"points": [3, 1]}, "points")):
             self.create(board, columns=LOWEST, dimensions=[TRACK], standings={"dimension": "track"} | rule)
@@ -222,6 +277,12 @@ class NewLeaderboards(FileTest):
         ):
             self.assertIn(words, self.command(text, code=1), text)
 
+    def test_a_read_error_in_a_list_is_reported(self) -> None:
+        # The search for objects gives up at the first row.
+        rows = json.dumps([[f"player{number}", number] for number in range(100_000)]).encode()
+        (self.folder / "race.json").write_bytes(rows[:-1] + b',["Zo\xeb",1]]')
+        self.assertIn("--encoding", self.laurel("import", "race.json", "--dry-run").stderr)
+
 
 class RetriedUploads(FileTest):
     def setUp(self) -> None:
@@ -259,15 +320,39 @@ class RetriedUploads(FileTest):
         self.create(columns=SUM, dimensions=[TRACK])
         self.retry(2400)
 
-    def test_a_restore_brings_back_the_lines_that_came_after_its_backup(self) -> None:
-        def restore(backup: str) -> None:
-            done = self.laurel("restore-part", backup, "--project", "default", "--leaderboard", "race", "--replace")
-            self.assertEqual(done.returncode, 0, done.stderr)
+    def test_a_batch_for_other_leaderboards_does_not_hide_a_clear(self) -> None:
+        lines = [f"{board},ice,ann,1" for board in self.others] + ["other0,oval,ann,1"] * 1200 + ["race,alps,ann,1"]
+        rows = " / ".join(["leaderboard,track,user,score", *lines])
+        for is_retired, accepted in ((True, 1201), (False, 13), (False, 0)):
+            for board in self.others:
+                self.do("PUT", f"/v1/leaderboards/{board}/levels/ice", {"retired": is_retired})
+            self.assertEqual(self.upload(rows, key="file")["accepted"], accepted)
+            if is_retired:
+                self.do("POST", "/v1/leaderboards/race/levels/alps/clear")
+        self.assertEqual(self.levels(), {"alps": {"ann": 1}})
 
+    def restore(self, backup: str) -> None:
+        done = self.laurel("restore-part", backup, "--project", "default", "--leaderboard", "race", "--replace")
+        self.assertEqual(done.returncode, 0, done.stderr)
+
+    def test_a_restore_brings_back_the_lines_that_came_after_its_backup(self) -> None:
         self.laurel("backup", "before")
         self.retry(2412)
         self.laurel("backup", "after")
-        restore("after")
+        self.restore("after")
         self.retry(0)
-        restore("before")
+        self.restore("before")
         self.retry(2400)
+
+    def test_a_restore_into_an_upload_keeps_the_lines_that_its_backup_has(self) -> None:
+        self.do("PUT", "/v1/leaderboards/race/levels/oval", {"retired": True})
+        first = self.upload(" / ".join(self.rows.split(" / ")[:1 + 12 + 1200 + 700]), key="file")
+        self.assertEqual((first["accepted"], first["rejected"]), (712, 1200))
+        self.do("PUT", "/v1/leaderboards/race/levels/oval", {})
+        self.laurel("backup", "middle")
+        self.retry(1700)
+        for _ in range(2):
+            self.restore("middle")
+            self.retry(1700)
+        self.do("POST", "/v1/leaderboards/race/levels/alps/clear")
+        self.retry(1200)

@@ -59,6 +59,9 @@ package struct BoardShape: Sendable {
             runDimensions: definition.runDimensions, standingsDimension: definition.contest.standings?.dimension)
     }
 
-    /// The last clear of any of a row's levels. What the row entered before that is gone.
-    package func lastClear(of row: ScoreRow) -> Timestamp? { row.levels.compactMap { levels[$0]?.clearedAt }.max() }
+    /// Whether a row is dated before the last clear of one of its levels, as far as those are listed.
+    package func isBeforeClear(_ row: ScoreRow) -> Bool {
+        guard let time = row.at else { return false }
+        return row.levels.contains { levels[$0]?.clearedAt.map { time <= $0 } == true }
+    }
 }

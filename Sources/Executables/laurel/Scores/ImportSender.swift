@@ -6,18 +6,15 @@ struct ImportSender {
     let prepared: PreparedImport
     let client: AdminClient
 
-    private typealias Post = (_ batch: ImportBatch, _ part: Int) async throws -> Void
+    /// Returns what is left to send.
+    private typealias Post = (_ batch: ImportBatch, _ part: Int) async throws -> ImportBatch?
 
     func sendScores(key: String) async throws {
         try await send(prepared.scores) { batch, part in
-            let clear = batch.clearName.map { "-" + $0 } ?? ""
             let response = try await client.post(
                 batch.updates, to: "scores/update",
-                headers: [
-                    ("Idempotency-Key", "\(key)-\(part)-\(batch.places.lowerBound)\(clear)"),
-                    ("Prefer", "laurel-brief"),
-                ])
-            try prepared.ledger.settle(batch, response)
+                headers: [("Idempotency-Key", "\(key)-\(part)-\(batch.places.lowerBound)"), ("Prefer", "laurel-brief")])
+            return try prepared.ledger.settle(batch, response)
         }
     }
 
@@ -25,6 +22,7 @@ struct ImportSender {
         do {
             try await send(prepared.names) { batch, _ in
                 try prepared.ledger.settleNames(batch, await client.post(batch.players, to: "players"))
+                return nil
             }
         } catch let failure as Failure {
             throw Failure(failure.code, "The scores are imported, but not all names: \(failure)")
@@ -35,7 +33,7 @@ struct ImportSender {
         var progress = Progress()
         defer { progress.end() }
         for part in 0..<spool.partCount {
-            for batch in try spool.batches(ofPart: part) { try await send(batch, of: part, post) }
+            try await send(spool.part(part), of: part, post)
             let percent = 100 * (part + 1) / spool.partCount
             guard spool.partCount > 5, part == 0 || percent > 100 * part / spool.partCount else { continue }
             let bar = String(repeating: "#", count: percent / 4) + String(repeating: "·", count: 25 - percent / 4)
@@ -45,9 +43,10 @@ struct ImportSender {
 
     /// Halves a batch until it fits the node's limits.
     private func send(_ batch: ImportBatch, of part: Int, _ post: Post) async throws {
+        var rest: ImportBatch?
         do {
-            try await patiently(throughOutages: true) {
-                do { try await post(batch, part) } catch let interruption as ImportLedger.Interruption {
+            rest = try await patiently(throughOutages: true) { () -> ImportBatch? in
+                do { return try await post(batch, part) } catch let interruption as ImportLedger.Interruption {
                     throw Failure(.unavailable, Output.printable(interruption.reason))
                 }
             }
@@ -56,5 +55,6 @@ struct ImportSender {
         {
             for half in batch.halves { try await send(half, of: part, post) }
         }
+        if let rest { try await send(rest, of: part, post) }
     }
 }

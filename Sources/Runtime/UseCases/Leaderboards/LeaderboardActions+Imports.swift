@@ -33,7 +33,7 @@ package struct ImportTally: Sendable {
 extension LeaderboardActions {
     /// Enters scores in order. After an error, a retry with the same `upload` skips those that were entered.
     ///
-    /// Precondition: all of them are for the leaderboard `id`. A `requestKey` is the end of that score's key.
+    /// Precondition: all of them are for the leaderboard `id`.
     package func importScores(_ batches: [SubmissionBatch], as upload: String, into id: String, by principal: Principal)
         async throws -> ImportTally
     {
@@ -68,16 +68,41 @@ extension LeaderboardActions {
         try await PlayerLinks(service, project: project.text).resolve(&allowed)
         // A key for each row, because a later attempt may have rows that this one's preview left out.
         for index in allowed.submissions.indices {
-            let clear = allowed.string(allowed.submissions[index].requestKey)
-            let key = allowed.append("\(upload)\(clear)/\(allowed.submissions[index].line)".utf8)
+            let key = allowed.append("\(upload)/\(allowed.submissions[index].line)".utf8)
             allowed.submissions[index].requestKey = key
         }
-        let answers = try await service.submit(allowed, project: project.text, upload: nil)
+        let answers = try await submitDespiteClears(allowed, in: project)
         let named = await adoptNames(from: allowed, answers, project: project.text, by: nil, isImport: true)
         tally.failedNames += named.count { $0.nameFailure != nil }
         for (submission, answer) in zip(allowed.submissions, answers) {
             tally.count(try answer.outcome.get(), line: submission.line)
         }
+    }
+
+    /// Repeats the rows that are older than a clear which the list of levels didn't show, as after a purge.
+    private func submitDespiteClears(_ batch: SubmissionBatch, in project: ProjectID) async throws -> [SubmissionAnswer]
+    {
+        var answers = try await service.submit(batch, project: project.text, upload: nil)
+        let cleared = answers.indices.filter {
+            guard case .success(let outcome) = answers[$0].outcome,
+                case .refused(.objection(.levelCleared)) = outcome.status
+            else { return false }
+            return true
+        }
+        if cleared.isEmpty { return answers }
+        var rest = batch
+        rest.submissions = []
+        for index in cleared {
+            var submission = batch.submissions[index]
+            var terms = SubmissionTerms(checked: batch.text(submission.terms))
+            terms.isDespiteClear = true
+            submission.terms = rest.append(terms.encoded)
+            rest.submissions.append(submission)
+        }
+        for (index, answer) in zip(cleared, try await service.submit(rest, project: project.text, upload: nil)) {
+            answers[index] = answer
+        }
+        return answers
     }
 
     private func refusal(of submission: Submission, in batch: SubmissionBatch, _ project: ProjectID) -> FilterVerdict? {

@@ -11,26 +11,30 @@ package struct ImportBatch: Sendable {
         let end: Int32
         /// An earlier row has the same user, leaderboard and levels.
         var isMerged: Bool
-        /// Identifies the last clear of its levels.
-        let clear: Int32?
-        /// It is dated before that clear.
-        let isDespiteClear: Bool
+        /// It is dated before a clear of one of its levels.
+        var isDespiteClear: Bool
+        /// It is settled, and only holds a place, as an empty object that the node refuses.
+        var isPlaceholder = false
     }
 
     let text: [UInt8]
     let lines: ArraySlice<Line>
-    /// Set if it has only the lines of one cleared level. Their idempotency keys include it.
-    package var clearName: String?
 
-    /// Whether another batch sends the line. Here it only holds a place, as an empty object that the node refuses.
-    func isPlaceholder(_ line: Line) -> Bool { line.clear != nil && clearName == nil }
+    /// Sends only the lines at some places again, despite a clear. They keep their places, and so their idempotency keys.
+    func repeating(_ cleared: Set<Int>) -> ImportBatch {
+        var lines = lines
+        for place in places {
+            if cleared.contains(place) { lines[place].isDespiteClear = true } else { lines[place].isPlaceholder = true }
+        }
+        return ImportBatch(text: text, lines: lines)
+    }
 
     /// The places of the lines in their part.
     package var places: Range<Int> { lines.indices }
 
     package var halves: [ImportBatch] {
         [lines.prefix(lines.count / 2), lines.dropFirst(lines.count / 2)].map {
-            ImportBatch(text: text, lines: $0, clearName: clearName)
+            ImportBatch(text: text, lines: $0)
         }
     }
 
@@ -47,7 +51,7 @@ package struct ImportBatch: Sendable {
             for place in places {
                 if place != lines.startIndex { body.write(UInt8(ascii: ",")) }
                 let line = lines[place]
-                if isPlaceholder(line) {
+                if line.isPlaceholder {
                     body.write(bytes: Array("{}".utf8))
                 } else if line.isDespiteClear {
                     body.write(bytes: text.part(Int(line.start)..<Int(line.end) - 1))

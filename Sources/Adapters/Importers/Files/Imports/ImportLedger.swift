@@ -41,10 +41,19 @@ package final class ImportLedger {
     package func takeExamples(of outcome: Outcome) -> [String] { examples.removeValue(forKey: outcome) ?? [] }
 
     /// Counts the results of a batch of scores, or none of them if it throws.
-    package func settle(_ batch: ImportBatch, _ response: [UInt8]) throws {
+    ///
+    /// Returns a batch with the rows that are older than a clear which the list of levels didn't show, as after a purge.
+    package func settle(_ batch: ImportBatch, _ response: [UInt8]) throws -> ImportBatch? {
+        var cleared: Set<Int> = []
         for (lines, result) in try results(of: batch, in: response) {
             if let reason = result.reason {
-                for line in lines where !batch.isPlaceholder(line) { count(line.row, as: .refused, reason) }
+                for (place, line) in zip(lines.indices, lines) where !line.isPlaceholder {
+                    if result.code == "level_cleared", !line.isDespiteClear {
+                        cleared.insert(place)
+                    } else {
+                        count(line.row, as: .refused, reason)
+                    }
+                }
             } else if let window = result.lateWindow {
                 let (name, season) = (window["window"]?.string ?? "", window["season"]?.string ?? "")
                 for line in lines {
@@ -60,6 +69,7 @@ package final class ImportLedger {
                 }
             }
         }
+        return cleared.isEmpty ? nil : batch.repeating(cleared)
     }
 
     package func settleNames(_ batch: ImportBatch, _ response: [UInt8]) throws {

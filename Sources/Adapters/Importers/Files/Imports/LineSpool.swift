@@ -7,14 +7,6 @@ import ShardModel
 ///
 /// A part is stored as the JSON of its lines, followed by the memory of their `ImportBatch.Line`s.
 package final class LineSpool {
-    /// The last clear of a line's levels.
-    struct Clear {
-        /// The same for the lines that have the same levels, until one of those is cleared again.
-        let name: String
-        /// Whether it came after the line's time.
-        let isLater: Bool
-    }
-
     // A score's idempotency key has its part and its place there. So these limits and a line's length must not change.
     private static let lineCountMax = 1000
     private static let byteCountMax = 512 << 10
@@ -29,8 +21,6 @@ package final class LineSpool {
     /// A line counts with two more bytes and the digits of its row.
     private var extraByteCount = 0
     private var users = HashSet()
-    private var clearNames: [String] = []
-    private var clearIndices: [String: Int32] = [:]
     /// Of the JSON in all closed parts.
     private(set) var hash = SHA256()
     /// Whether the last line is read first.
@@ -46,25 +36,18 @@ package final class LineSpool {
     package var partCount: Int { parts.count }
 
     /// - Parameter userHash: of the leaderboard, the levels and the user; nil for a line that never counts as merged
-    func append(_ json: UnsafeRawBufferPointer, row: Int, userHash: UInt64? = nil, clear: Clear? = nil) {
+    func append(_ json: UnsafeRawBufferPointer, row: Int, userHash: UInt64? = nil, isDespiteClear: Bool = false) {
         let start = Int32(text.count)
         text.write(bytes: json)
         lines.append(
             .init(
-                row: row, start: start, end: Int32(text.count), isMerged: userHash != nil, clear: clear.map(index),
-                isDespiteClear: clear?.isLater == true))
+                row: row, start: start, end: Int32(text.count), isMerged: userHash != nil,
+                isDespiteClear: isDespiteClear))
         if let userHash { userHashes.append(userHash) }
         var rest = row
         repeat { (rest, extraByteCount) = (rest / 10, extraByteCount + 1) } while rest > 0
         extraByteCount += 2
         if lines.count == Self.lineCountMax || text.count + extraByteCount >= Self.byteCountMax { closePart() }
-    }
-
-    private func index(of clear: Clear) -> Int32 {
-        if let index = clearIndices[clear.name] { return index }
-        clearIndices[clear.name] = Int32(clearNames.count)
-        clearNames.append(clear.name)
-        return Int32(clearNames.count - 1)
     }
 
     private func closePart() {
@@ -87,18 +70,7 @@ package final class LineSpool {
         guard fflush(file) == 0, ferror(file) == 0 else { throw systemProblem("The temporary file can't be written") }
     }
 
-    /// A part's batch, followed by one for each cleared level in it. Those lines need new idempotency keys, because what
-    /// they entered before is gone. The others must keep theirs, and so their places.
-    package func batches(ofPart index: Int) throws -> [ImportBatch] {
-        let whole = try part(index)
-        if clearNames.isEmpty { return [whole] }
-        let groups = Dictionary(grouping: whole.lines) { Int($0.clear ?? -1) }
-        return groups.sorted { $0.key < $1.key }.map { clear, lines in
-            clear < 0 ? whole : ImportBatch(text: whole.text, lines: lines[...], clearName: clearNames[clear])
-        }
-    }
-
-    private func part(_ index: Int) throws -> ImportBatch {
+    package func part(_ index: Int) throws -> ImportBatch {
         let (text, lineCount) = parts[isReversed ? parts.count - 1 - index : index]
         var lines: [ImportBatch.Line] = try read(lineCount, at: text.upperBound)
         if isReversed { lines.reverse() }

@@ -1,6 +1,7 @@
 import Cryptography
 package import Formats
 import Leaderboards
+import ShardModel
 
 /// A whole source, checked and turned into submissions before anything is sent.
 package final class PreparedImport {
@@ -85,7 +86,7 @@ package final class PreparedImport {
     package func requestKey(salt: String) -> String {
         var hash = scores.hash
         hash.update(salt.utf8)
-        return "import-" + hash.digest.bytes.prefix(16).hexadecimal
+        return ImportKey.stem(digest: hash.digest.bytes.hexadecimal)
     }
 
     private func finish() throws {
@@ -134,14 +135,8 @@ package final class PreparedImport {
     private func append(_ row: ScoreRow, _ number: Int, userHash: UInt64?) {
         writer.removeAll(keepingAtMost: .max)
         row.write(to: &writer)
-        scores.append(writer.written, row: number, userHash: userHash, clear: row.levels.isEmpty ? nil : clear(of: row))
-    }
-
-    private func clear(of row: ScoreRow) -> LineSpool.Clear? {
-        guard let time = board(row.leaderboard).shape?.lastClear(of: row) else { return nil }
-        var hash = SHA256()
-        hash.update(([row.leaderboard, "\(time.milliseconds)"] + row.levels.map(\.value)).joined(separator: "\n").utf8)
-        return .init(name: hash.digest.bytes.prefix(8).hexadecimal, isLater: row.at.map { $0 <= time } == true)
+        let isBeforeClear = !row.levels.isEmpty && board(row.leaderboard).shape?.isBeforeClear(row) == true
+        scores.append(writer.written, row: number, userHash: userHash, isDespiteClear: isBeforeClear)
     }
 }
 

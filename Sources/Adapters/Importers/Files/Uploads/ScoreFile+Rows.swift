@@ -23,7 +23,7 @@ extension ScoreFile {
                 rows.append(number)
                 if batches.last?.count ?? Self.batchCountMax == Self.batchCountMax { batches.append(SubmissionBatch()) }
                 try batches[batches.count - 1].add(
-                    row, line: rows.count, to: board.definition, clearedAt: shape?.lastClear(of: row))
+                    row, line: rows.count, to: board.definition, isDespiteClear: shape?.isBeforeClear(row) == true)
                 counts.add(row)
             } catch {
                 if reader.mixesBoards {
@@ -37,7 +37,7 @@ extension ScoreFile {
         (report, warnings) = ([("format", source.kind)] + reader.report, reader.warnings)
         levels = counts.report(for: shape)
         hash.update(board.createdAt.description.utf8)
-        digest = "import-" + hash.digest.bytes.prefix(16).hexadecimal
+        digest = ImportKey.stem(digest: hash.digest.bytes.hexadecimal)
     }
 }
 
@@ -55,7 +55,7 @@ extension RowReader {
 
 extension SubmissionBatch {
     fileprivate mutating func add(
-        _ row: ScoreRow, line: Int, to definition: LeaderboardDefinition, clearedAt: Timestamp?
+        _ row: ScoreRow, line: Int, to definition: LeaderboardDefinition, isDespiteClear: Bool
     )
         throws(ImportProblem)
     {
@@ -75,9 +75,8 @@ extension SubmissionBatch {
         if let metadata = row.metadata { submission.metadata = append(metadata.utf8) }
         var terms = SubmissionTerms()
         terms.override = row.operator.flatMap(SubmissionTerms.Override.init)
-        if let at = row.at, let clearedAt { terms.isDespiteClear = at <= clearedAt }
+        terms.isDespiteClear = isDespiteClear
         if row.operator != nil || terms.isDespiteClear { submission.terms = append(terms.encoded) }
-        if let clearedAt { submission.requestKey = append("-\(clearedAt.milliseconds)".utf8) }
         submissions.append(submission)
     }
 }

@@ -13,6 +13,8 @@ struct SubmittedKey {
     var logged: UnsafeRawBufferPointer
     let fingerprint: UInt64
     var use = Use.first
+    /// When the key was used before. Meaningless for a first use.
+    var usedAt = Timestamp.distantFuture
 }
 
 extension IdempotencyKeys {
@@ -31,10 +33,10 @@ extension IdempotencyKeys {
         if mayBeKnown, isChecked {
             // Older logs have a player's keys among the project's, so a retry may be known in either form.
             if isFromPlayer {
-                key.use = try use(of: sent, by: user, key.fingerprint, in: leaderboard, at: now, &earlier)
+                key.use = try use(of: sent, by: user, key.fingerprint, in: leaderboard, at: now, &earlier, &key.usedAt)
             }
             if key.use != .retry {
-                key.use = try use(of: key.logged, by: user, key.fingerprint, in: leaderboard, at: now, &earlier)
+                key.use = try use(of: own, by: user, key.fingerprint, in: leaderboard, at: now, &earlier, &key.usedAt)
             }
         }
         if let scoped, key.use == .first, PlayerScope.sharesWithServer(user),
@@ -48,9 +50,10 @@ extension IdempotencyKeys {
     private func use(
         of key: UnsafeRawBufferPointer, by user: UnsafeRawBufferPointer, _ fingerprint: UInt64,
         in leaderboard: Leaderboard, at now: Timestamp,
-        _ earlier: inout SubmissionOutcome
+        _ earlier: inout SubmissionOutcome, _ usedAt: inout Timestamp
     ) throws(Refusal) -> SubmittedKey.Use {
         guard let known = try knownRequest(key, in: leaderboard, at: now) else { return .first }
+        usedAt = known.time
         if known.player != 0, !PlayerScope.isScoped(key) {
             // A player shares a key only so that their score can be resent. Any other score finds the key unused. The player
             // and the leaderboard are compared as well, because a fingerprint can be forged.

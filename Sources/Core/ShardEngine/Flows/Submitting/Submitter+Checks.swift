@@ -3,6 +3,17 @@ import ShardModel
 
 // The checks of `submit`, in their order.
 extension Submitter {
+    /// Whether it is a row of an import whose level was cleared after it had counted. Other keys outlast a clear.
+    @inline(never)
+    func isClearedImport(
+        _ submission: Submission, in bytes: UnsafeRawBufferPointer, of whole: Leaderboard, enteredAt time: Timestamp
+    ) -> Bool {
+        guard whole.hasManagedLevels, ImportKey.begins(bytes[submission.requestKey]) else { return false }
+        return whole.levels(of: bytes[submission.attributes]).contains {
+            whole.storedLevel($0.value, of: $0.dimension)?.clears.last.map { $0.arrivedBy >= time } == true
+        }
+    }
+
     @inline(__always)
     func checkDimensions(
         of operation: SubmissionOperation, in leaderboard: Leaderboard, from origin: Origin, hasTicket: Bool,

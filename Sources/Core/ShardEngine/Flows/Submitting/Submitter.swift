@@ -54,6 +54,12 @@ package struct Submitter {
             key = try shard.idempotencyKeys.requestKey(
                 of: submission, in: bytes, isFromPlayer: origin.offlineSecondsMax != nil, to: leaderboard,
                 isChecked: passage.isChecked, at: record.time, earlier: &outcome)
+            if let known = key, known.use != .first, origin.offlineSecondsMax == nil,
+                isClearedImport(submission, in: bytes, of: leaderboard, enteredAt: known.usedAt)
+            {
+                key?.use = .first
+                outcome = SubmissionOutcome(status: .unchanged)
+            }
             if key?.use == .retry { return }
         }
         let now = leaderboard.time(at: record.time)

@@ -235,6 +235,14 @@ class Copying(Move):
         self.assertIn("newer writes", self.copy().stderr)
         self.assertEqual(self.copy("--yes").stderr, "")
 
+    def test_copying_back_skips_a_ranking_that_is_off(self) -> None:
+        self.fill(b"")
+        self.copy()
+        self.create("race", {"windows": [{"name": "day", "every": "day"}], "rankings_off": ["all-time"]})
+        done = self.copy("--reverse", "--yes", code=6)
+        self.assertIn("4 keys copied, 0 pruned, 1 skipped", done.stdout)
+        self.assertIn("turned off", done.stdout + done.stderr)
+
     def test_copying_back_keeps_what_never_left_redis(self) -> None:
         self.fill(b"", bytes(range(256)))
         self.source.pipeline().rpush("jobs", "mail").set("film", bytes(2**20 + 1)).execute()

@@ -20,6 +20,22 @@ class RedisKeys(Stage):
         for board in ("empty", "hidden"):
             self.assertEqual([self.client.ask("ZRANDMEMBER", board, *count) for count in ([], ["3"], ["-1"])], [None, [], []])
 
+    def test_no_command_reads_a_ranking_that_is_off(self) -> None:
+        self.create("race", {"windows": [{"name": "day", "every": "day"}], "rankings_off": ["all-time"]})
+        self.assertEqual(self.client.ask("ZADD", "race", "5", "ann"), 1)
+        reads = ["ZCARD race", "ZSCORE race ann", "ZMSCORE race ann", "ZREVRANK race ann", "ZRANK race ann WITHSCORE", "ZRANGE race 0 -1",
+                 "ZRANGEBYSCORE race 0 9", "ZCOUNT race 0 9", "ZRANDMEMBER race", "ZSCAN race 0", "ZPOPMAX race", "BZPOPMIN race 1"]
+        # Some of these keys are in another shard.
+        for key in "abcdef":
+            reads += [f"ZUNION 2 {key} race", f"ZINTERCARD 2 race {key}", f"ZUNIONSTORE {key} 1 race", f"ZRANGESTORE {key} race 0 -1",
+                      f"COPY race {key}", f"ZMPOP 2 {key} race MAX"]
+        commands = [*(read.split() for read in reads), ["EVAL", "return redis.call('ZCARD', KEYS[1])", "1", "race"]]
+        for command, reply in zip(commands, self.client.pipeline(commands), strict=True):
+            self.assertIn("rankings_off", str(reply), command)
+        self.assertEqual(self.client.pipeline([["TYPE", "race"], ["DBSIZE"]]), ["zset", 1])
+        self.ask("PATCH", "/v1/leaderboards/race", {"rankings_off": []})
+        self.assertEqual(self.client.ask("ZREVRANK", "race", "ann"), 0)
+
     def test_a_project_in_one_shard_bans_pardons_and_erases(self) -> None:
         self.project = self.administer("POST", "/tenants/default/projects", {"id": "shop~redis", "name": "Shop"})["id"]
         self.key = self.make_key("read", "write", "admin")

@@ -3,7 +3,7 @@
 import contextlib
 from collections.abc import Iterable, Iterator
 
-from connections import Response
+from connections import ErrorReply, Response
 from laureld import Document
 from waiting import eventually
 
@@ -73,6 +73,9 @@ class Checks:
         project.redis.ask("PERSIST", board.id)
         response = project.ask("GET", f"{board.path}/top?limit=20")
         if response.json().get("code") == "ranking_off":
+            refusals = project.redis.pipeline([["ZCARD", board.id], ["ZREVRANGE", board.id, "0", "19"], ["ZRANK", board.id, RESIDENT]])
+            is_off = all(isinstance(reply, ErrorReply) and "rankings_off" in str(reply) for reply in refusals)
+            self.expect(is_off, "Redis reads a ranking that is off", refusals)
             return
         top: Document = {"entries": [], "total": 0} if response.status == 404 else response.json()
         definition = description.json()

@@ -53,15 +53,18 @@ struct KeyHeader {
     let deadline: Int64?
     /// Whether the deadline was computed from the time to live, since the server is older than Redis 7.
     let isDeadlineEstimated: Bool
+    /// Whether it is a leaderboard whose all-time ranking is turned off.
+    var isOff = false
 
     static let keyByteCountMax = 512
 
     var exists: Bool { typeName != "none" }
-    var type: KeyType? { KeyType(rawValue: typeName) }
+    var type: KeyType? { isOff ? nil : KeyType(rawValue: typeName) }
 
     /// Why Laurel can't store the key, or nil if it can.
     var obstacle: String? {
         if key.count > Self.keyByteCountMax { return "The key has more than \(Self.keyByteCountMax) bytes." }
+        if isOff { return "The leaderboard's all-time ranking is turned off." }
         return type == nil ? "Laurel doesn't have the type \(typeName)." : nil
     }
 

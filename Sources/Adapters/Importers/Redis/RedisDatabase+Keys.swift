@@ -29,6 +29,9 @@ extension RedisDatabase {
         let times = try exact ?? ask(each: keys.map { words("PTTL") + [$0] })
         let origin = exact == nil ? unixMilliseconds : 0
         let types = try ask(each: keys.map { words("TYPE") + [$0] })
+        let sets = isLaurel ? keys.indices.filter { types[$0].text == "zset" } : []
+        let counts = sets.isEmpty ? [] : try ask(each: sets.map { words("ZCARD") + [keys[$0]] })
+        let off = Set(zip(sets, counts).filter { $1.errorText?.contains("(rankings_off)") == true }.map(\.0))
         return try keys.indices.map { index in
             if let denial = types[index].errorText, denial.hasPrefix("NOPERM") {
                 throw RedisProblem(
@@ -40,7 +43,8 @@ extension RedisDatabase {
             // -2: the key didn't exist yet, so its deadline is unknown.
             return KeyHeader(
                 key: keys[index], typeName: time == -2 ? "none" : type,
-                deadline: time < 0 ? nil : origin + min(time, .max - origin), isDeadlineEstimated: exact == nil)
+                deadline: time < 0 ? nil : origin + min(time, .max - origin), isDeadlineEstimated: exact == nil,
+                isOff: off.contains(index))
         }
     }
 

@@ -56,6 +56,17 @@ enum DataCommand: Equatable, Sendable {
         }
     }
 
+    /// Whether it returns or copies something of the entries under `sortedSetKey`.
+    var readsSortedSet: Bool {
+        switch self {
+        case .score, .scores, .count, .countRange, .rank, .range, .storeRange, .randomMember, .randomMembers, .scan:
+            true
+        case .add, .increment, .remove, .removeRange, .pop, .popFirst, .blockingPop, .blockingPopFirst, .combine,
+            .storeCombination, .countIntersection, .keyspace, .value, .script:
+            false
+        }
+    }
+
     /// The key of a read that leaves out an adopted set's hidden members.
     var rankingKey: Argument? {
         switch self {

@@ -152,6 +152,7 @@ private struct CrossingVisit {
         case .renewIntent: shard.transactions.renewIntent(of: step.crossing, beside: key, into: &record)
         case .read(let scope, let cursor, let byteCount):
             answer.contents = read(scope, of: hidden, from: cursor, byteCount: byteCount)
+            try runner.requireOn(hidden)
         case .store(let part, let number):
             once(number, isComplete: part.isLast, &record) { runner, record throws(CommandError) in
                 try runner.store(part, in: hidden.visible, stagedAs: hidden, &record)

@@ -23,7 +23,8 @@ extension Crossing {
         var (cursor, isFirst, count, causes) = (Optional(0), true, 0, causes)
         let isRange = if case .key(_, .range) = origin { true } else { false }
         while let from = cursor {
-            let page = try await page(of: origin, from: from)
+            let (page, failure) = try await page(of: origin, from: from)
+            if let failure { return (0, failure) }
             if isRange, case .value = page.kind { return (0, ByteBuffer(.wrongType)) }
             guard page.isExact else { return (0, ByteBuffer(.noDouble)) }
             // It may expire on the way.
@@ -44,13 +45,16 @@ extension Crossing {
         return (count, nil)
     }
 
-    private func page(of origin: Origin, from cursor: Int) async throws(ServiceError) -> KeyContents {
+    private func page(of origin: Origin, from cursor: Int) async throws(ServiceError) -> (
+        contents: KeyContents, failure: ByteBuffer?
+    ) {
         // A page ends a little later, and should still be one part.
         let byteCount = partByteCountMax / 8 * 7
         switch origin {
         case .key(let key, let scope):
-            return try await ask(.read(scope, cursor: cursor, byteCount: byteCount), of: key).contents
-        case .scratch(let runner, let key): return runner.page(of: key, from: cursor, byteCount: byteCount)
+            let answer = try await ask(.read(scope, cursor: cursor, byteCount: byteCount), of: key)
+            return (answer.contents, answer.failure)
+        case .scratch(let runner, let key): return (runner.page(of: key, from: cursor, byteCount: byteCount), nil)
         }
     }
 
@@ -62,7 +66,8 @@ extension Crossing {
             seed: .random(in: 0 ... .max),
             reply: ReplyWriter(version: version), replyByteCountMax: courier.configuration.replyByteCountMax)
         var hidden = KeyContents(kind: .sortedSet)
-        let isExact = try await copySources(of: piece, to: &scratch, hidden: &hidden.fields)
+        let (isExact, failure) = try await copySources(of: piece, to: &scratch, hidden: &hidden.fields)
+        if let failure { return failure }
         var record = scratch.shard.makeRecord(at: scratch.now)
         let reply = scratch.reply(to: piece.command, &record)
         if reply.isErrorReply { return reply }
@@ -75,23 +80,25 @@ extension Crossing {
     }
 
     /// Of the other sources, an intersection needs only the members of its smallest one, and a difference those of its first.
-    /// Returns whether all scores are exact.
+    /// Returns whether all scores are exact, or the error of a source that can't be read.
     ///
     /// - Parameter hidden: gets the hidden members that a store copies
     private func copySources(of piece: PreparedCommand, to scratch: inout CommandRunner, hidden: inout [ValueField])
-        async throws(ServiceError) -> Bool
+        async throws(ServiceError) -> (isExact: Bool, failure: ByteBuffer?)
     {
         var keys: [LeaderboardKey] = []
         for key in piece.keys.dropFirst(piece.destinationCount) where scratch.sourceCounts[key] == nil {
-            let outline = try await page(of: .key(key, .outline), from: 0)
+            let (outline, failure) = try await page(of: .key(key, .outline), from: 0)
             scratch.sourceCounts[key] = outline.count
             switch outline.kind {
             case .nothing, .value(.set): keys.append(key)
-            case .sortedSet where piece.name.definition.group == .sortedSet: keys.append(key)
+            case .sortedSet where piece.name.definition.group == .sortedSet:
+                if let failure { return (true, failure) }
+                keys.append(key)
             default:
                 // The command then fails as it would.
                 scratch.put(KeyContents(kind: .value(.string), fields: [ValueField([])]), into: key)
-                return true
+                return (true, nil)
             }
         }
         let (operation, counts) = (piece.name.setOperation, scratch.sourceCounts)
@@ -104,6 +111,7 @@ extension Crossing {
             var cursor = Optional(0)
             while let from = cursor, pages?.isEmpty != true {
                 let page = try await page(of: .key(key, pages?.popFirst().map { .members($0) } ?? .all), from: from)
+                    .contents
                 if pages == nil { cursor = page.next }
                 if isLeading, operation != .union { leading.append(page.fields.map(\.name)) }
                 isExact = isExact && page.isExact
@@ -112,7 +120,7 @@ extension Crossing {
                 scratch.put(isWhole || isTarget ? page : page.withoutHidden, into: key)
             }
         }
-        return isExact
+        return (isExact, nil)
     }
 }
 

@@ -56,6 +56,7 @@ extension CommandRunner {
         var (distinctByteCount, repeatedByteCount) = (0, 0)
         for key in keys {
             guard let source = shard.keyspace.source(key, at: now) else { throw .wrongType }
+            if case .sortedSet(let set) = source, set.isOff { throw .rankingOff }
             sources.append(source)
             guard seen.insert(key).inserted else {
                 repeatedByteCount += source.byteCount

@@ -21,7 +21,7 @@ extension CommandRunner {
             }
             return
         }
-        let hasIntegers = set?.hasIntegers ?? false
+        let (hasIntegers, isOff) = (set?.hasIntegers ?? false, set?.isOff ?? false)
         for start in stride(from: 0, to: commands.count, by: Self.groupSize) {
             let group = UnsafeBufferPointer(
                 rebasing: commands[start..<min(start + Self.groupSize, commands.count)])
@@ -33,7 +33,11 @@ extension CommandRunner {
                 lookUp(group, in: set, bytes, into: slots)
                 for index in group.indices {
                     let known = slots[index] == SortedSet.noSlot ? nil : slots[index]
-                    run(group[index], &set, key, bytes, known: known, hasIntegers: hasIntegers, &record)
+                    if isOff, !group[index].isDirectWrite {
+                        reply.error(CommandError.rankingOff)
+                    } else {
+                        run(group[index], &set, key, bytes, known: known, hasIntegers: hasIntegers, &record)
+                    }
                     guard done(reply.buffer), !record.isFull else { return false }
                 }
                 return true

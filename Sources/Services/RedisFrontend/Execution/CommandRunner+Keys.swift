@@ -82,6 +82,7 @@ extension CommandRunner {
         let id = key(name).id
         switch item {
         case .sortedSet(let set):
+            if set.isOff { throw .rankingOff }
             let all = 0..<set.count
             let causes = shard.adoptions.causes(from: key(name), isStore: false, at: now)
             try replace(

@@ -44,6 +44,7 @@ extension CommandRunner {
     ) throws(CommandError) -> [ScoredMember] {
         try requireNoValue(key(name))
         guard let set = set(name) else { return [] }
+        if set.isOff { throw .rankingOff }
         let wanted = min(count, set.count)
         try requireReplyRoom(entries: wanted)
         let places = side == .min ? 0..<wanted : (set.count - wanted)..<set.count

@@ -54,6 +54,11 @@ struct CommandRunner {
         guard !record.isFull else { throw .recordIsFull }
     }
 
+    /// Every read of a key's entries calls this first, except for direct commands.
+    func requireOn(_ key: LeaderboardKey) throws(CommandError) {
+        if shard.sortedSet(key, at: now)?.isOff == true { throw .rankingOff }
+    }
+
     /// Maximum number of entries in a reply, whatever the length of their names.
     var replyEntryCountMax: Int { replyByteCountMax / 64 }
 
@@ -72,7 +77,11 @@ struct CommandRunner {
         _ command: DataCommand, _ record: inout RecordBuilder
     ) throws(CommandError) {
         try requireRoom(in: record)
-        if let name = command.sortedSetKey { try requireNoValue(key(name)) }
+        if let name = command.sortedSetKey {
+            let key = key(name)
+            try requireNoValue(key)
+            if command.readsSortedSet { try requireOn(key) }
+        }
         shard.adoptions.beginChange()
         defer { shard.adoptions.endChange(into: &record) }
         let cover = command.rankingKey.flatMap { set($0)?.hideMembers() }
@@ -187,5 +196,7 @@ extension CommandError {
     static let notNumber = CommandError("ERR resulting score is not a number (NaN)")
     static let isLeaderboard = CommandError(
         "ERR the key is a leaderboard with a definition: it can only be changed or deleted over HTTP")
+    static let rankingOff = CommandError(
+        "ERR the leaderboard's all-time ranking is turned off (rankings_off): read its other rankings over HTTP")
     static let needsSum = CommandError("ERR only a leaderboard with the operator sum can be incremented")
 }

@@ -17,6 +17,8 @@ package struct SortedSet {
     private var isReversed: Bool { column.order == .descending }
 
     package var isPlain: Bool { leaderboard.isPlainSet }
+    /// Whether clients may not read it. Each of `RankingsOff` includes the all-time ranking of all scores.
+    package var isOff: Bool { !leaderboard.form.rankingsOff.isEmpty }
     /// Without hidden members, like everything here that doesn't name a member.
     package var count: Int { leaderboard.allTime.visibleCount }
     /// As usage counts it, which is about its memory.

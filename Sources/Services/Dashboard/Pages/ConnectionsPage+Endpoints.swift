@@ -9,7 +9,9 @@ import UseCases
 
 /// The webhook endpoints.
 extension ConnectionsPage {
+    private static let usualChoice = "usual"
     private static let choices = [
+        (types: usualChoice, words: "Results, and in chat also new leaders"),
         (types: "result.settled", words: "Results of seasons"), (types: "leader.changed", words: "New leaders"),
         (types: "level.leader_changed", words: "New leaders of levels"),
         (types: WebhookEndpoint.runType, words: "Runs to verify"), (types: "", words: "All events"),
@@ -103,9 +105,12 @@ extension ConnectionsPage {
         guard choices.contains(where: { $0.types == choice }) || choice == EventType.seasonClosed.name else {
             throw AdminProblem.notFound
         }
-        let types = choice.isEmpty ? [] : [choice]
         guard let format = WebhookEndpoint.Format(rawValue: context.form["format"] ?? "standard") else {
             throw AdminProblem(.invalidFields, "Choose a format.")
+        }
+        var types = choice.isEmpty ? [] : [choice]
+        if choice == usualChoice {
+            types = (format == .standard ? [] : [EventType.leaderChanged.name]) + [EventType.resultSettled.name]
         }
         do {
             var new = EndpointEdit(url: url, types: types)

@@ -44,6 +44,47 @@ class Winners(DisplayTest):
         self.assertNotIn("confirm-result", self.browse(link(result)))
         self.assertRegex(self.words(f"{PAGE}/contest"), r"weekly \S+ pending")
 
+    def test_nobody_has_finished_first_before_the_result_settles(self) -> None:
+        self.play(3, hold_claims="confirmation", rewards=[{"name": "gold", "rank": 1}])
+        season = self.end_season("on hold")
+        self.assertRegex(self.words(f"{PAGE}?{season}"), r"p0 leads harbour in \S+ The result is pending")
+        self.post(f"{PAGE}/result?{season}", {"do": "confirm-result"})
+        self.assertIn("p0 finished first", self.words(f"{PAGE}?{season}"))
+
+    def test_a_snapshot_and_a_season_without_prizes_have_a_first(self) -> None:
+        self.play(3, windows=[WEEK, WEEK | {"name": "weeks", "snapshots": 2}])
+        for window in ("weekly", "weeks"):
+            season = self.do("POST", f"{BOARD}/seasons/end?window={window}")["season"]
+            self.node.catch_up("due_work")
+            self.assertIn("p0 finished first", self.words(f"{PAGE}?window={window}&season={season}"))
+
+    def race(self, grace: int) -> None:
+        self.do("POST", "/v1/leaderboards", {
+            "id": "harbour", "windows": [WEEK | {"grace": grace}], "dimensions": [{"name": "track", "of": "run"}],
+            "standings": {"points": [3, 1]}, "rewards": [{"name": "gold", "rank": 1, "dimension": "track"}]})
+        self.do("PUT", f"{BOARD}/levels/alps", {"title": "Alpine <Pass>"})
+        self.submit("ann", 5, dimensions={"track": "alps"})
+
+    def test_an_ended_season_is_described_by_its_own_terms(self) -> None:
+        self.race(grace=3600)
+        season = self.end_season("pending")
+        self.do("PATCH", BOARD, {"standings": {"by": "sum", "points": None}})
+        self.assertIn("standings add up the scores", self.words(PAGE))
+        self.assertRegex(self.words(f"{PAGE}?{season}"), "(?s)The result is pending.*standings add up points")
+
+    def test_a_prize_names_its_levels_title(self) -> None:
+        self.race(grace=0)
+        season = self.end_season()
+        for page, words in ((f"{PAGE}/result?{season}", "anntrack"), (f"{PAGE}/contest", "anntrack"), (f"{HOME}/player?user=ann", "track")):
+            self.assertRegex(self.words(page), f"{words} Alpine <Pass>1?gold")
+
+    def test_a_new_channel_gets_leaders_and_results(self) -> None:
+        for kind, types in (("standard", ["result.settled"]), ("slack", ["leader.changed", "result.settled"])):
+            self.post(f"{HOME}/connections", {"url": f"http://127.0.0.1:{self.ports['http']}/services/T0/B0/{kind}", "format": kind})
+            endpoints = self.do("GET", "/admin/v1/projects/default/endpoints")["items"]
+            [endpoint] = [each for each in endpoints if each.get("format", "standard") == kind]
+            self.assertCountEqual(endpoint["types"], types)
+
     def test_every_cohorts_winner_is_listed_downloaded_and_confirmed(self) -> None:
         self.play(600, tournament={"cohort_size": 5}, hold_claims="confirmation",
                   rewards=[{"name": "gold", "rank": 1, "prize": {"coins": 5}}])

@@ -254,6 +254,7 @@ struct MessageTests {
                 "player-page", "player-entries", "player-distribution", "player-search-score", "player-search-range",
                 "player-search-histogram", "player-search-tiers", "player-groups", "player-rewards",
                 "winners", "player-winners", "result-preview", "held-results", "cohort", "player-cohort",
+                "season-rules",
             ])
     }
 

@@ -52,7 +52,7 @@ package enum LeaderboardCalls {
         PlayerQuestion<SearchQuestion<TierSearch>>.self, PlayerQuestion<GroupQuestion>.self,
         PlayerQuestion<RewardQuestion>.self,
         WinnersQuestion.self, PlayerQuestion<WinnersQuestion>.self, ResultPreviewQuestion.self,
-        HeldResultsQuestion.self, CohortQuestion.self, PlayerQuestion<CohortQuestion>.self,
+        HeldResultsQuestion.self, CohortQuestion.self, PlayerQuestion<CohortQuestion>.self, SeasonRulesQuestion.self,
     ]
 
     static let byOperation = Dictionary(uniqueKeysWithValues: all.map { ($0.operation, $0) })

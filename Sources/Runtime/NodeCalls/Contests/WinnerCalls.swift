@@ -45,6 +45,21 @@ package struct ResultPreviewQuestion: LeaderboardQuestion, FieldCoded {
     package static let layout = Layout(Self.init, .value(\.key), .value(\.board))
 }
 
+/// Asks by which rules a season is ranked.
+package struct SeasonRulesQuestion: LeaderboardQuestion, FieldCoded {
+    package static let operation: PeerOperation = "season-rules"
+    package let key: LeaderboardKey
+    package let board: BoardSelector
+
+    package init(_ key: LeaderboardKey, _ board: BoardSelector) { (self.key, self.board) = (key, board) }
+
+    package func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> SeasonRules {
+        try shard.rules(of: board, in: key, now: now)
+    }
+
+    package static let layout = Layout(Self.init, .value(\.key), .value(\.board))
+}
+
 /// Lists a project's held results in the shard that `key` leads to, and loads the leaderboard of that key.
 package struct HeldResultsQuestion: LeaderboardQuestion, FieldCoded {
     package static let operation: PeerOperation = "held-results"

@@ -12,6 +12,7 @@ struct ContestPage: SimplePage {
     let groups: [GroupPage]
     /// The first winners of the current and previous seasons.
     var rewards: [(window: String, page: WinnerPage)] = []
+    let levelTitles: [RewardScope: String]
     let results: [ResultLinks]
 
     private static let contestRowCount = 10
@@ -33,6 +34,7 @@ struct ContestPage: SimplePage {
                 } catch ServiceError.refused(.unknownSeason) {}
             }
         }
+        levelTitles = try await context.levelTitles(of: rewards.flatMap(\.page.winners), on: context.key)
         results = try await ResultLinks.load(context, definition)
     }
 
@@ -81,7 +83,7 @@ struct ContestPage: SimplePage {
         let all = SeasonResultPage.address(boardPath, window: window, season: season)
         return """
             <section><h2>\(page.state == .running ? "Rewards if \(season) ended now" : "Rewards for \(season)")</h2>
-            \(table(of: page, definition))<p><a class="more" href="\(all)">All winners of \(season)</a></p></section>
+            \(table(of: page, definition, titles: levelTitles))<p><a class="more" href="\(all)">All winners of \(season)</a></p></section>
             """
     }
 

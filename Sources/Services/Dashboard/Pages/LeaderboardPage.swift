@@ -19,6 +19,9 @@ struct LeaderboardPage: DashboardPage {
     let levels: Levels
     var seasons: [SeasonDescription] = []
     var distribution: ScoreDistribution?
+    /// Of a season that has ended: its rules, and whether its result can still change.
+    var rules: SeasonRules?
+    var isPending = false
 
     private static let rowCount = 15
 
@@ -56,6 +59,13 @@ struct LeaderboardPage: DashboardPage {
         if let window = window(of: board, in: definition) {
             loaded.seasons = try await context.service.seasons(description.key, window: window.name).value
         }
+        if loaded.isOver(), summary.leader != nil {
+            let season = BoardSelector(window: board.window, season: summary.page.season)
+            if let winners = try await context.winners(of: season, limit: 1) {
+                loaded.isPending = winners.state == .ended || winners.state == .held
+                loaded.rules = try await context.service.answer(SeasonRulesQuestion(description.key, season)).value
+            }
+        }
         if summary.page.total >= 20, !board.isStandings, board.clanDimension == nil {
             loaded.distribution = try await context.service.distribution(
                 description.key, board, ReadOptions(), isFromOtherEnd: context.service.isShownReversed(description)
@@ -89,7 +99,7 @@ struct LeaderboardPage: DashboardPage {
                   <form class="input joined" action="\(boardPath)"><label class="unseen" for="who">Name or ID</label>\(hiddenInputs(board.fields(in: definition)))
                   <input id="who" name="user" value="\(wanted.map { displayName(of: $0) ?? $0 } ?? "")" placeholder="Name or ID" autocomplete="off"><button class="button">Find</button></form></section>
                 \(runsLink)\(records)\(dimensionFilter(definition, board, at: boardPath))\(marks())
-                <section><h2>Scoring</h2><p>\(definition.shownInSentences)</p>\(expiry(definition))\(missingSnapshots(summary.description))\(mayChange ? "<p><a href=\"\(boardPath)/rules\">Change the rules</a>, or preview the ranking with <a href=\"\(boardPath)/replay\">other rules</a></p>\(displayLink)" : nil)</section>
+                <section><h2>Scoring</h2><p>\((rules?.applied(to: definition) ?? definition).shownInSentences)</p>\(expiry(definition))\(missingSnapshots(summary.description))\(mayChange ? "<p><a href=\"\(boardPath)/rules\">Change the rules</a>, or preview the ranking with <a href=\"\(boardPath)/replay\">other rules</a></p>\(displayLink)" : nil)</section>
                 <section><h2>Results</h2><p class="links"><a href="\(boardPath)/end">Preview the winners</a></p><p class="links"><a href="\(boardPath)/contest">Rewards, groups and upcoming seasons</a></p>\(winnersLink)</section>
                 \(publication())
                 <section><h2>Import and export</h2><p><a href="\(boardPath)/table.csv?\(place)">Export this ranking as CSV</a></p>\(importLink)</section>
@@ -153,6 +163,7 @@ struct LeaderboardPage: DashboardPage {
             return "No scores on <strong>\(thisBoard)</strong> this season."
         }
         let name = link(to: leader, in: summary)
+        if isPending { return "<strong>\(name)</strong> leads \(thisBoard) in \(season). The result is pending." }
         if isOver() { return "<strong>\(name)</strong> finished first on \(thisBoard) in \(season)." }
         if summary.lead == nil, summary.page.total > 1 {
             return "<strong>\(name)</strong> leads \(thisBoard) with the most levels played."

@@ -11,6 +11,7 @@ extension PlayerPage {
         let season: String
         let isSettled: Bool
         let won: WinnerPage.Winner
+        let levelTitles: [RewardScope: String]
     }
 
     /// Each season may have to be read from disk.
@@ -42,8 +43,9 @@ extension PlayerPage {
             for id in seasons.prefix(prizeSeasonCountMax).map(\.season.id) {
                 let season = BoardSelector(window: window, season: id)
                 let page = try await context.service.winners(of: board.key, season, user: user, limit: 50).value
+                let titles = try await context.levelTitles(of: page.winners, on: board.key)
                 prizes += page.winners.map {
-                    Prize(board: board, season: id, isSettled: page.state == .settled, won: $0)
+                    Prize(board: board, season: id, isSettled: page.state == .settled, won: $0, levelTitles: titles)
                 }
             }
         }
@@ -59,7 +61,7 @@ extension PlayerPage {
             let words: HTML? = claim.reward.prizeInWords.map { "<small><bdi>\($0)</bdi></small>" }
             return """
                 <tr><th scope="row"><a href="\(address)">\(boardLabel(id)), \(prize.season)</a> \
-                <small><bdi>\(prize.won.rankingInWords(prize.board.definition))</bdi></small></th>\
+                <small><bdi>\(prize.won.rankingInWords(prize.board.definition, titles: prize.levelTitles))</bdi></small></th>\
                 <td class="num">\(claim.rank)</td><td class="reward">\(claim.reward.name)\(words)</td>\
                 <td class="num extra soft">\(claim.claimedAt.map(Words.shortDay) ?? (prize.isSettled ? "not yet" : "on hold"))</td></tr>
                 """

@@ -16,6 +16,7 @@ struct SeasonResultPage: DashboardPage {
     let result: SeasonResult
     /// Those of all rankings.
     let winners: WinnerPage?
+    let levelTitles: [RewardScope: String]
     /// The ranking whose places are shown.
     let board: BoardSelector
     let groups: [GroupPage]
@@ -49,6 +50,7 @@ struct SeasonResultPage: DashboardPage {
             }
         let start = context.query["winners"].flatMap(bytes(ofBase64URL:)).flatMap { try? WinnerPage.Place.decode($0) }
         let winners = try await context.winners(of: season, from: start ?? .init(), limit: rowCount)
+        let titles = try await context.levelTitles(of: winners?.winners ?? [], on: context.key)
         let groups = try await board.dimension == nil && offset == 0 ? context.groups(of: definition, in: board) : []
         let others = try await ResultLinks.load(context, definition)
         let scope = (isFiltered ? BoardSelector(window: window) : board).inSeason(result.season)
@@ -60,7 +62,8 @@ struct SeasonResultPage: DashboardPage {
         let erased = try await context.service.answer(ErasedPlacesQuestion(erasedPage)).value
         return Self(
             state: context.state, definition: definition, window: window, offset: offset, result: result,
-            winners: winners, board: board.inSeason(result.season), groups: groups, others: others, erased: erased,
+            winners: winners, levelTitles: titles, board: board.inSeason(result.season), groups: groups, others: others,
+            erased: erased,
             picker: picker, scope: scope,
             scoring: totals?.scoring ?? definition)
     }
@@ -143,7 +146,7 @@ struct SeasonResultPage: DashboardPage {
             "<a href=\"\(path)?\(place)&winners=\(base64URL($0.encoded))\">More winners</a> "
         }
         return """
-            <section><h2>\(winners.state == .running ? "Winners if it ended now" : "Winners")</h2>\(action)\(table(of: winners, definition))\
+            <section><h2>\(winners.state == .running ? "Winners if it ended now" : "Winners")</h2>\(action)\(table(of: winners, definition, titles: levelTitles))\
             <p class="links">\(first)\(next)<a href="\(boardPath)/winners.csv?\(whole.query)">Download winners</a></p></section>
             """
     }

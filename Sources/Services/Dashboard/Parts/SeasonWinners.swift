@@ -24,6 +24,20 @@ extension RequestContext {
         }
     }
 
+    /// The titles of the levels on which prizes were won.
+    func levelTitles(of winners: [WinnerPage.Winner], on key: LeaderboardKey) async throws -> [RewardScope: String] {
+        let scopes = Array(Set(winners.map(\.claim.reward.scope)))
+        let titles = try await scopes.concurrentMap { scope -> String? in
+            guard case .level(let dimension, let value) = scope else { return nil }
+            do {
+                return try await service.level(LevelName(dimension: dimension, value: value), of: key)?.settings?.title
+            } catch ServiceError.refused(.unknownDimension) {
+                return nil
+            }
+        }
+        return Dictionary(uniqueKeysWithValues: zip(scopes, titles)).compactMapValues { $0 }
+    }
+
     /// The places of the players who have the selector's value of a dimension, ranked among each other.
     func filteredResult(of board: BoardSelector, offset: Int, limit: Int) async throws -> SeasonResult {
         let page = try await service.page(key, board, .from(offset: offset, limit: limit), ReadOptions()).value
@@ -44,13 +58,13 @@ extension RequestContext {
 
 extension View {
     /// One row for each prize.
-    func table(of page: WinnerPage, _ definition: LeaderboardDefinition) -> HTML {
+    func table(of page: WinnerPage, _ definition: LeaderboardDefinition, titles: [RewardScope: String]) -> HTML {
         let unclaimed = page.state == .settled ? "not yet" : page.state == .held ? "on hold" : ""
         let rows: [HTML] = page.winners.map { winner in
             let prize: HTML? = winner.claim.reward.prizeInWords.map { "<small><bdi>\($0)</bdi></small>" }
             return """
                 <tr><td class="place">\(winner.claim.rank)</td><th scope="row">\(link(to: text(of: winner.user)))</th>\
-                <td><bdi>\(winner.rankingInWords(definition))</bdi></td><td class="reward">\(winner.claim.reward.name)\(prize)</td>\
+                <td><bdi>\(winner.rankingInWords(definition, titles: titles))</bdi></td><td class="reward">\(winner.claim.reward.name)\(prize)</td>\
                 <td class="num extra soft">\(winner.claim.claimedAt.map(Words.shortDay) ?? unclaimed)</td></tr>
                 """
         }
@@ -59,11 +73,11 @@ extension View {
 }
 
 extension WinnerPage.Winner {
-    func rankingInWords(_ definition: LeaderboardDefinition) -> String {
+    func rankingInWords(_ definition: LeaderboardDefinition, titles: [RewardScope: String]) -> String {
         if let cohort { return "cohort \(cohort)" + (league.map { ", \($0)" } ?? "") }
         switch claim.reward.scope {
         case .leaderboard: return definition.runDimensions.isEmpty ? "all players" : "mixed levels"
-        case .level(let dimension, let value): return "\(dimension) \(value)"
+        case .level(let dimension, let value): return "\(dimension) \(titles[claim.reward.scope] ?? value)"
         case .standings: return "overall standings"
         case .clans(let dimension): return "\(dimension) \(clan.map(text(of:)) ?? "")"
         }

@@ -52,11 +52,13 @@ class Winners(DisplayTest):
         self.assertIn("p0 finished first", self.words(f"{PAGE}?{season}"))
 
     def test_a_snapshot_and_a_season_without_prizes_have_a_first(self) -> None:
+        self.do("POST", "/admin/v1/tenants/default/projects", {"id": "play", "name": "Play", "environment": "test"})
+        self.key = self.do("POST", "/admin/v1/projects/play/keys", {"name": "test", "scopes": ["read", "write", "admin"]})["key"]
         self.play(3, windows=[WEEK, WEEK | {"name": "weeks", "snapshots": 2}])
+        self.do("POST", f"{BOARD}/clock?to={datetime.now(UTC) + timedelta(days=7):%Y-%m-%dT%H:%M:%SZ}")
+        self.node.catch_up("due_work")
         for window in ("weekly", "weeks"):
-            season = self.do("POST", f"{BOARD}/seasons/end?window={window}")["season"]
-            self.node.catch_up("due_work")
-            self.assertIn("p0 finished first", self.words(f"{PAGE}?window={window}&season={season}"))
+            self.assertIn("p0 finished first", self.words(f"/p/play/leaderboards/harbour?window={window}&season=previous"))
 
     def race(self, grace: int) -> None:
         self.do("POST", "/v1/leaderboards", {

@@ -178,7 +178,11 @@ class Levels(FileTest):
 
     def test_a_purged_level_is_imported_again(self) -> None:
         rows = "track,user,score,date / alps,ann,1,2024-05-01 / oval,ann,2,2024-05-02 / alps,bob,3,"
-        for board, load in (("command", lambda: self.command(rows, "--add")), ("form", lambda: self.load(table(rows)))):
+
+        def load() -> str:
+            return self.command(rows, "--add") if self.board == "command" else self.load(table(rows))
+
+        for board in ("command", "form"):
             with self.subTest(board):
                 self.create(board, columns=SUM, dimensions=[TRACK])
                 load()

@@ -18,6 +18,16 @@ extension Leaderboard {
     }
 }
 
+extension Shard {
+    func matchRankingsOff(of level: Leaderboard, to whole: Leaderboard, into record: inout RecordBuilder) {
+        let off = whole.form.rankingsOff.intersection(.allTime)
+        if level.form.rankingsOff == off { return }
+        var definition = level.definition
+        definition.contest.rankingsOff = off
+        redefine(level, definition, into: &record)
+    }
+}
+
 extension SubmissionOutcome {
     /// For the response. The log has the whole outcome.
     @inline(never)

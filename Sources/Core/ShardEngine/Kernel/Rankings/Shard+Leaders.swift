@@ -131,6 +131,10 @@ extension Shard {
     ) {
         // One command can remove thousands of leaders in turn.
         guard let slot, record.hasSpareRoom else { return }
+        // The level's own definition decides whether this makes an event, and due work may have yet to update it.
+        if leaderboard.kind == .level, board.isAllTime, let whole = inMemory(self.whole(of: leaderboard.key)) {
+            matchRankingsOff(of: leaderboard, to: whole, into: &record)
+        }
         let lead = FeedEvent.Lead(
             user: leaderboard.members.name(of: board.member(of: slot)), score: board.score(of: slot),
             window: board.window, season: board.isAllTime ? nil : board.season.id)

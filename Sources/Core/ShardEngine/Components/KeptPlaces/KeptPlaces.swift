@@ -34,8 +34,12 @@ struct KeptPlaces {
         }
         erasure.changes.append { shard.note(key, ErasedMember(generation: pseudonym.generation), in: leaderboard, &$0) }
         if closed.contains(where: mattersInLevels) {
-            erasure.levelChanges.append(
-                keepingPlaces(as: ErasedMember(pseudonymInWhole: pseudonym.name), in: leaderboard))
+            var erased = ErasedMember(pseudonymInWhole: pseudonym.name)
+            if shard.mayWrite(revision: 4) {
+                let snapshots = leaderboard.seasons.filter { $0.isClosed && leaderboard.showsAllTime($0.window) }
+                erased.lastSnapshot = snapshots.map(\.closesAt).max()
+            }
+            erasure.levelChanges.append(keepingPlaces(as: erased, in: leaderboard))
         }
         if reviews.isEmpty { return }
         for index in reviews.indices { reviews[index].user = pseudonym.name }
@@ -48,7 +52,7 @@ struct KeptPlaces {
 
     /// Logs a note in a level, after its closings.
     private func keepingPlaces(as erased: ErasedMember, in whole: Leaderboard) -> PlayerErasure.LevelChange {
-        PlayerErasure.LevelChange(byteCount: { 64 + 256 * whole.laggingSeasons(of: $0).count }) { level, record in
+        PlayerErasure.LevelChange(byteCount: { 72 + 256 * whole.laggingSeasons(of: $0).count }) { level, record in
             shard.closeLaggingSeasons(of: level, in: whole, into: &record)
             guard level.hasClosedSeasons else { return }
             shard.note(Note.erasedMember(named: level.members.nextPlaceholder), erased, in: level, &record)
@@ -96,6 +100,7 @@ extension Leaderboard {
                 return own.flatMap(hidingByOpenReviews).map(isLate) == true
             }
             if erased.hiddenSince.map(isLate) == false { return false }
+            if let last = erased.lastSnapshot, last < season.closesAt, showsAllTime(season.window) { return false }
             guard members.hasMarks || account?.banCount != nil, let name = owner.pseudonym(of: member) else {
                 return true
             }

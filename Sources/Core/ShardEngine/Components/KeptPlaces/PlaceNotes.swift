@@ -1,3 +1,4 @@
+import Leaderboards
 import ShardModel
 
 /// An erased member whose rows stay in sealed seasons.
@@ -8,6 +9,9 @@ struct ErasedMember {
     var generation = 0
     /// Only in a level, which has another seed and so can't derive it.
     var pseudonymInWhole: [UInt8]?
+    /// Only in a level, from log revision 4 on: when the whole's latest snapshot before the erasure closed. A level's
+    /// snapshot also stands for later ones, in which they have no place.
+    var lastSnapshot: Timestamp?
     /// Not stored.
     var cachedPseudonym: [UInt8]?
 }
@@ -16,13 +20,16 @@ extension ErasedMember: ByteCoded {
     func write(to writer: inout ByteWriter) {
         writer.writeOptional(value: hiddenSince)
         if generation > 0 || pseudonymInWhole != nil { writer.writeCount(generation) }
-        if let pseudonymInWhole { writer.writeRun(pseudonymInWhole) }
+        guard let pseudonymInWhole else { return }
+        writer.writeRun(pseudonymInWhole)
+        if let lastSnapshot { writer.write(lastSnapshot.milliseconds) }
     }
 
     init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         hiddenSince = try reader.readOptionalValue()
         if !reader.isAtEnd { generation = try reader.readCount(atMost: Pseudonym.generationMax) }
         if !reader.isAtEnd { pseudonymInWhole = try reader.readArray() }
+        if !reader.isAtEnd { lastSnapshot = try reader.readTime() }
     }
 }
 

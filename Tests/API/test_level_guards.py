@@ -69,6 +69,15 @@ class LevelGuards(GuestTest):
         self.node.on("rivals", "PUT /hidden/bob")
         self.assertEqual(ranks(), [(1, None), (1, None)])
 
+    def test_a_clear_has_the_time_of_the_test_clock(self):
+        guest = self.sign_in()
+        for board, now in (("past", "2021-03-03"), ("future", "2091-03-03")):
+            self.create(board, now=f"{now}T12:00:00Z", **TRACKS)
+            self.lap(guest, board, "alps")
+            self.node.on(board, "POST /clear")
+            self.node.on(board, "POST /clock", seconds=600)
+            self.assertEqual([self.lap(guest, board, "alps", age_ms=age) for age in (900_000, 300_000)], ["level_cleared", None])
+
     def test_a_queued_score_from_before_a_clear_is_refused(self):
         self.create("cleared", **TRACKS)
         guest = self.sign_in()

@@ -2,7 +2,7 @@ import Leaderboards
 import ShardModel
 
 /// The copies that clears have made of one leaderboard. Each clear or undo hands it to the copy that is served next.
-struct Lineage: FieldCoded {
+struct Lineage {
     /// A clear or an undo, with the copy that it replaced.
     struct Step: FieldCoded {
         let isUndo: Bool
@@ -25,8 +25,22 @@ struct Lineage: FieldCoded {
     let createdAt: Timestamp
     /// The latest last.
     var steps: [Step]
+    /// Of the test clock at the latest step. Stored only if it isn't 0, from log revision 4 on.
+    var clockOffsetMilliseconds: Int64 = 0
+}
 
-    static let layout = Layout(Self.init, .time(\.createdAt), .value(\.steps))
+extension Lineage: ByteCoded {
+    func write(to writer: inout ByteWriter) {
+        writer.write(createdAt.milliseconds)
+        steps.write(to: &writer)
+        if clockOffsetMilliseconds != 0 { writer.write(clockOffsetMilliseconds) }
+    }
+
+    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        createdAt = try reader.readTime()
+        steps = try [Step](from: &reader)
+        if !reader.isAtEnd { clockOffsetMilliseconds = try reader.read() }
+    }
 }
 
 extension Note {

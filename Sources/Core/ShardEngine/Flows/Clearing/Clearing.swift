@@ -75,6 +75,7 @@ package struct Clearing {
             .init(
                 isUndo: isUndo, incarnation: whole.incarnation, number: whole.number, removed: removed,
                 request: request))
+        lineage.clockOffsetMilliseconds = shard.mayWrite(revision: 4) ? next.definition.clockOffsetMilliseconds : 0
         store(lineage, in: next, &record)
         return outcome(next, removed: removed, isChange: true, at: record.time)
     }

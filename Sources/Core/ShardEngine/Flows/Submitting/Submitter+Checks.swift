@@ -42,9 +42,10 @@ extension Submitter {
     /// Refuses a score from an offline queue that is older than the leaderboard's clear, as a level's clear does.
     @inline(never)
     func checkClear(before operation: SubmissionOperation, in whole: Leaderboard) throws(Refusal) {
-        // A clear's time is real, and can't be compared with that of a test clock.
-        guard operation.at < whole.createdAt, whole.form.definition.clockOffsetMilliseconds == 0,
-            whole.lineage?.steps.last?.isUndo == false
+        // A test clock can only have moved forward since the clear, so most scores need no look at the lineage.
+        guard operation.at < whole.time(at: whole.createdAt), let lineage = whole.lineage,
+            lineage.steps.last?.isUndo == false,
+            operation.at.milliseconds < whole.createdAt.milliseconds &+ lineage.clockOffsetMilliseconds
         else { return }
         throw .objection(.levelCleared)
     }

@@ -184,6 +184,20 @@ class Winners(WinnersTest):
         self.do(f"PUT /strikes/{self.do('GET /scores/eve')['scores'][0]['id']}")
         self.assertEqual(self.winners(limit=1), [("scores", "p299", "gold", 1), ("scores", "eve", "gold", 1)])
 
+    def test_a_paid_winner_stays_listed_after_their_level_is_purged(self):
+        self.start("purged", **RACE)
+        self.score({"track": "alps"}, ann=2, bob=1)
+        self.score({"track": "rude"}, bob=2)
+        self.next_day()
+        self.assertEqual(self.state(), ("settled", None))
+        self.claim_all("bob", "once")
+        self.do("DELETE /levels/rude", purge="true", force="true")
+        paid = ("track:rude", "bob", "gold", 1)
+        self.assertEqual([self.winners()[-1], self.winners(limit=1)[-1], self.winners(user="bob")[-1]], [paid] * 3)
+        self.assertNotIn(paid, self.winners(user="ann"))
+        self.do("PUT /hidden/bob")
+        self.assertNotIn(paid, self.winners())
+
     def test_claiming_all_says_that_a_prize_waits_for_its_verdict(self):
         self.start("checked", rewards=[{"name": "gold", "rank": 1}], runs={"verify": {"by": "server", "top": 1}})
         self.play(ann=9)

@@ -32,6 +32,11 @@ extension Leaderboard {
         hasNotes && members.notes.contains(prefix: slot.note.claimPrefixes[0])
     }
 
+    /// Where `forEachClaim` finds a player's first claim.
+    func placeOfClaims(of user: [UInt8], in slot: SeasonSlot) -> [UInt8] {
+        Array(slot.note.claim(of: user).bytes.dropFirst(slot.note.claimPrefixes[0].count))
+    }
+
     /// Visits a season's claims while `body` returns true. `start` is the `place` of an earlier visit, or empty.
     func forEachClaim(
         in slot: SeasonSlot, from start: [UInt8], _ body: (_ place: [UInt8], _ user: [UInt8], RewardScope) -> Bool

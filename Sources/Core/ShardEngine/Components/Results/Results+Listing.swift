@@ -2,7 +2,8 @@ package import Leaderboards
 package import ShardModel
 
 // The winners of all rankings of a season as one list: the standings, the clans, the scores or cohorts, then each level.
-// Last come the players who have claimed a prize and have since lost the rank for it, as after an unban.
+// Last come the players who have claimed a prize and have since lost the rank for it, as after an unban, or
+// whose level was purged.
 extension Results {
     /// How many rankings with rewards one step visits, and how many rows and levels it may look at in vain.
     private static let rankingCountMax = 32
@@ -43,7 +44,9 @@ extension Results {
         at now: Timestamp, into page: inout WinnerPage
     ) -> WinnerPage.Place? {
         let slot = whole.seasons[index]
-        if let key = start.claim { return listDisplaced(index, of: whole, from: key, limit, at: now, into: &page) }
+        if let key = start.claim {
+            return listDisplaced(index, of: whole, user: user, from: key, limit, at: now, into: &page)
+        }
         let (scopes, next) = rankings(of: slot, in: whole, from: start)
         var missCount = 0
         for (scope, first) in scopes {
@@ -68,27 +71,39 @@ extension Results {
                 place.row += 1
             }
         }
-        guard next == nil, user == nil, whole.hasClaims(in: slot) else { return next }
-        return listDisplaced(index, of: whole, from: [], limit, at: now, into: &page)
+        guard next == nil, whole.hasClaims(in: slot) else { return next }
+        let first = user.map { whole.placeOfClaims(of: $0, in: slot) } ?? []
+        return listDisplaced(index, of: whole, user: user, from: first, limit, at: now, into: &page)
     }
 
     private func listDisplaced(
-        _ index: Int, of whole: Leaderboard, from start: [UInt8], _ limit: Int, at now: Timestamp,
+        _ index: Int, of whole: Leaderboard, user player: [UInt8]?, from start: [UInt8], _ limit: Int,
+        at now: Timestamp,
         into page: inout WinnerPage
     ) -> WinnerPage.Place? {
         let slot = whole.seasons[index]
-        let (found, next) = claims(of: slot, in: whole, from: start)
+        let (found, next) = claims(of: slot, in: whole, by: player, from: start)
         var known: [RewardScope: Winners?] = [:]
         for (key, user, scope) in found {
+            if player != nil, !scope.isOnLevels || scope == .standings { continue }
             if known[scope] == nil {
                 guard shard.missing(for: whole.key, slot.selector(scope), now: now).isEmpty else {
                     return .init(claim: key)
                 }
                 known[scope] = .some(winners(of: scope, inSeasonAt: index, of: whole, at: now))
             }
-            guard let winners = known[scope] ?? nil, !winners.earnsPrize(user), let prize = winners.prize(of: user),
-                prize.score != nil
-            else { continue }
+            let prize: WinnerPage.Winner
+            if let winners = known[scope] ?? nil {
+                // One player's prizes were all listed with their rankings.
+                guard player == nil, !winners.earnsPrize(user), let own = winners.prize(of: user), own.score != nil
+                else { continue }
+                prize = own
+            } else {
+                guard let claim = whole.claim(of: user, in: slot, scope), let board = slot.board,
+                    let row = whole.members.find(user).flatMap(board.slot), !board.ranking.isHidden(row)
+                else { continue }
+                prize = WinnerPage.Winner(user: user, claim: claim)
+            }
             if page.winners.count == limit { return .init(claim: key) }
             page.winners.append(prize)
         }
@@ -96,12 +111,15 @@ extension Results {
     }
 
     /// The claims that a step visits, and the key of the next.
-    private func claims(of slot: Leaderboard.SeasonSlot, in whole: Leaderboard, from start: [UInt8])
+    private func claims(
+        of slot: Leaderboard.SeasonSlot, in whole: Leaderboard, by player: [UInt8]? = nil, from start: [UInt8]
+    )
         -> (found: [(key: [UInt8], user: [UInt8], scope: RewardScope)], next: [UInt8]?)
     {
         var found: [(key: [UInt8], user: [UInt8], scope: RewardScope)] = []
         var (scopes, next) = (Set<RewardScope>(), [UInt8]?.none)
         whole.forEachClaim(in: slot, from: start) { rest, user, scope in
+            guard user == player ?? user else { return false }
             scopes.insert(scope)
             if found.count == Self.missCountMax / 4 || scopes.count > Self.rankingCountMax {
                 next = rest

@@ -3425,11 +3425,12 @@ components:
         at: {type: [string, "null"], format: date-time, description: "It counts in the seasons that contain this time. Defaults to now."}
     Adjustment:
       type: object
-      required: [id, user, points, reason, at]
+      required: [id, user, points, by, reason, at]
       properties:
         id: {type: string}
         user: {type: string}
         points: {type: number}
+        by: {enum: [points, sum], description: The unit of the points. They count only in standings of this kind.}
         reason: {type: string}
         at: {type: string, format: date-time}
     AddedAdjustment:

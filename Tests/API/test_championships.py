@@ -83,6 +83,30 @@ class Championships(BoardTest):
         self.assertNotIn("code", self.adjust("bob", 50, "2031-03-03T13:00:00Z", force="true"))
         self.assertEqual([each["user"] for each in self.do("GET /winners", **DAY)["winners"]], ["bob"])
 
+    def test_an_adjustment_counts_only_in_its_unit(self):
+        self.start("units", {"points": [9, 6, 4]})
+        self.assertEqual(self.adjust("ann", 3)["by"], "points")
+        self.next_day()
+        self.do("PATCH", {"standings": {"by": "sum", "points": None}})
+        self.assertEqual(self.adjust("bob", 10)["by"], "sum")
+        self.assertEqual(self.adjust("cid", 1, "2031-03-03T13:00:00Z", force="true")["by"], "points")
+        self.assertEqual(dict(self.table()), {"ann": 5, "bob": 16, "cid": 7, "dan": 12})
+        self.assertEqual(dict(self.table(**DAY)), {"ann": 24, "bob": 19, "cid": 18})
+
+    def test_an_adjusted_sum_of_decimals_is_rounded_once(self):
+        self.start("rounded", {"by": "sum"}, columns=[{"type": "decimal", "order": "asc"}])
+        self.adjust("ann", -4.9)
+        self.assertEqual(dict(self.table())["ann"], 0.1)
+
+    def test_a_player_keeps_no_place_in_snapshots_after_their_erasure(self):
+        self.start("shots", {"points": [9, 6, 4]}, windows=[{"name": "day", "every": "day", "snapshots": 3}])
+        self.next_day()
+        self.erase("ann")
+        self.submit("shots", "dan", 9, dimensions={"race": "suzuka"})
+        self.next_day()
+        self.assertEqual(self.table(window="day", season="2031-03-04"), self.table())
+        self.assertEqual(dict(self.table(**DAY)), {"bob": 19, "cid": 17})
+
     def test_an_erased_winner_keeps_their_place_but_no_reason(self):
         self.start("erased", {"points": [9, 6, 4]}, rewards=[{"name": "cup", "rank": 1, "ranking": "standings"}])
         self.submit("erased", "eve", 9, dimensions={"race": "spa"})

@@ -51,6 +51,8 @@ export interface Adjustment {
   id: string
   user: string
   points: number
+  /** It counts only in standings of this kind. */
+  by: 'points' | 'sum'
   reason: string
   /** It counts for all time, and in the seasons that contain this time. */
   at: string

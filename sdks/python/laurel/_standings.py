@@ -44,10 +44,11 @@ class Adjustment:
     points: Score
     reason: str
     at: datetime  # It counts for all time, and in the seasons that contain this time.
+    by: str  # It counts only in standings of this kind: "points" or "sum".
 
     @classmethod
     def of(cls, row: Document) -> Self:
-        return cls(row["id"], row["user"], row["points"], row["reason"], datetime.fromisoformat(row["at"]))
+        return cls(row["id"], row["user"], row["points"], row["reason"], datetime.fromisoformat(row["at"]), row["by"])
 
 
 @dataclass(frozen=True)

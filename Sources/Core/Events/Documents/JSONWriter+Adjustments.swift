@@ -8,6 +8,7 @@ extension JSONWriter {
         member("user", EventDocument.text(of: adjustment.user))
         name("points")
         double(Thousandths.value(adjustment.points).double)
+        member("by", adjustment.isOfSum ? "sum" : "points")
         member("reason", adjustment.reason)
         member("at", adjustment.at)
     }

@@ -13,6 +13,8 @@ package struct Adjustment: Hashable, Sendable, FieldCoded {
     package var reason: String
     /// By the leaderboard's clock.
     package var at: Timestamp
+    /// Its unit: it counts either in standings by sum, or in those by points. The shard decides.
+    package var isOfSum = false
 
     package init(id: UInt64, user: [UInt8], points: Int, reason: String, at: Timestamp) {
         (self.id, self.user, self.points, self.reason, self.at) = (id, user, points, reason, at)
@@ -33,7 +35,8 @@ package struct Adjustment: Hashable, Sendable, FieldCoded {
     package static let layout = Layout(
         { Self(id: $0, user: $1, points: Int(Int64(bitPattern: $2)), reason: $3, at: $4) }, .fixed(\.id),
         .bytes(\.user),
-        .fixed(\.storedPoints), .text(\.reason), .time(\.at))
+        .fixed(\.storedPoints), .text(\.reason), .time(\.at)
+    ).then(.flag(\.isOfSum))
 }
 
 package struct AdjustmentPage: Sendable, FieldCoded {

@@ -36,6 +36,10 @@ struct BoardDifference {
             }
         }
         notePrizes(old, new)
+        if let before = old[field: "standings"]["by"], let after = new[field: "standings"]["by"], before != after {
+            consequences.append(
+                "Adjustments to standings by \(before.cell) stop counting, except in seasons that have ended.")
+        }
         noteTickets(old[field: "runs"], new[field: "runs"])
     }
 

@@ -27,7 +27,8 @@ struct AdjustmentsCommand: AsyncParsableCommand {
             let all = try await allPages(of: "adjustments") { cursor, _ in
                 try await board.ask(.get, "adjustments", query + [("cursor", cursor)])
             }
-            try board.show(all, text: Table(["id", "user", "points", "at", "reason"], all[list: "adjustments"]).text)
+            try board.show(
+                all, text: Table(["id", "user", "points", "by", "at", "reason"], all[list: "adjustments"]).text)
         }
     }
 

@@ -41,7 +41,10 @@ struct StandingsArithmetic {
             points.map { .integer(Int64($0[Int(value)])) } ?? source.value(ofBits: value), weight: level.weight)
     }
 
-    func amount(ofAdjustment thousandths: Int) -> Amount { amount(.integer(1), weight: thousandths) }
+    /// A sum rounds its units and its doubles separately, so it must not have both.
+    func amount(ofAdjustment thousandths: Int) -> Amount {
+        amount(hasDoubles ? .decimal(1) : .integer(1), weight: thousandths)
+    }
 
     private func amount(_ value: Column.Value, weight: Int) -> Amount {
         let multiplier = weight * factor / Thousandths.one

@@ -42,9 +42,10 @@ struct StandingsSource {
         return Array(id.dropFirst(prefix.count))
     }
 
-    /// The sum of each player's adjustments.
+    /// The sum of each player's adjustments in the rule's unit.
     var adjustments: [[UInt8]: Int] {
-        whole.adjustments(in: slot).reduce(into: [:]) { $0[$1.user, default: 0] += $1.points }
+        let counted = whole.adjustments(in: slot).filter { $0.isOfSum == (rule.points == nil) }
+        return counted.reduce(into: [:]) { $0[$1.user, default: 0] += $1.points }
     }
 
     /// Whether a level has a value and isn't retired.

@@ -89,6 +89,8 @@ extension Reranking {
         if real.total > DraftComparison.rowCountMax, real.board?.rules.tie != draft.board?.rules.tie {
             comparison.isSame = false
         }
+        // Contents are hashed by sort key, which is the same for opposite scores in opposite orders.
+        if real.total > 0, real.board?.rules.first.order != draft.board?.rules.first.order { comparison.isSame = false }
         if offset == 0, ranking == nil {
             comparison.firstBefore = Array(rows.prefix(DraftComparison.firstCount))
             comparison.firstAfter = draft.entries(0..<min(draft.total, DraftComparison.firstCount), metadata: false)
@@ -158,9 +160,10 @@ extension Leaderboard {
             let (real, new) = (name.flatMap { index(ofSeason: $0.id, window: $0.window) }, draftIndex(of: name))
             let old = name == nil ? BoardSum(entryCount: allTime.count, content: allTime.content) : contents(at: real)
             guard old == contents(at: new) else { return true }
-            guard old.entryCount > 1, let new else { return false }
+            guard old.entryCount > 0, let new else { return false }
             let before = (real.flatMap { self[seasons[$0].note.scoring] } ?? usual).definition
             let after = scoring(of: seasons[new]).definition
+            if old.entryCount == 1 { return before.columns[0].order != after.columns[0].order }
             return before.tie != after.tie || before.columns.map(\.order) != after.columns.map(\.order)
         }
     }

@@ -1,12 +1,16 @@
 """A correction changes one level, and whatever depends on that level follows."""
 
 import base64
+import os
+import subprocess
 
+from laureld import REPOSITORY
 from restartable import DAY, BoardTest
 from visitors import Visitor
 
 SUM = [{"type": "integer", "operator": "sum"}]
 LEAGUE = {"windows": [{"name": "day", "every": "day"}], "dimensions": [{"name": "round", "of": "run"}], "standings": {"by": "sum"}}
+GHOST = base64.b64encode(b'{"ghost":1}').decode()
 
 
 class Corrections(BoardTest):
@@ -27,7 +31,10 @@ class Corrections(BoardTest):
     def state(self):
         rankings = ("scores", "standings", "round:a", "round:b")
         pages = [self.do("GET /top", ranking=each, window=window, metadata="true") for each in rankings for window in (None, "day")]
-        return [[entry | {"attachment_bytes": None} for entry in page["entries"]] for page in pages]
+        return [page["entries"] for page in pages]
+
+    def entry(self, user):
+        return next(each | {"rank": None} for each in self.do("GET /top", metadata="true")["entries"] if each["user"] == user)
 
     def assert_lasts(self):
         before = self.state()
@@ -49,6 +56,52 @@ class Corrections(BoardTest):
         for query in ({}, {"window": "day"}):
             self.assertEqual(self.scores("sum", **query), {"ann": 34, "bob": 27, "cid": 20})
             self.assertEqual(self.table(**query), {"ann": 34, "bob": 27, "cid": 20})
+        self.assert_lasts()
+
+    def test_a_sum_whose_level_is_set_to_zero_has_the_time_of_the_other_levels(self):
+        self.start("zero", columns=SUM)
+        self.enter("dan", "a", 3, metadata={"lap": 1}, at="2031-03-03T10:00:00Z")
+        before = self.entry("dan")
+        self.enter("dan", "b", 5, metadata={"lap": 2})
+        self.enter("dan", "b", 0, operator="set")
+        self.assertEqual(self.entry("dan"), before)
+
+    def test_a_struck_correction_takes_its_attachment_along(self):
+        self.start("equal", columns=[{"type": "integer", "operator": "latest"}])
+        self.enter("dan", "a", 3, metadata={"lap": 1}, attachment="e30=")
+        self.enter("dan", "a", 3, metadata={"lap": 2}, attachment=GHOST, operator="set", at="2031-03-03T10:00:00Z")
+        self.node.catch_up("feed")
+        (found,) = (each for each in self.do("GET /scores/dan")["scores"] if each["metadata"] == {"lap": 2})
+        self.do(f"PUT /strikes/{found['id']}")
+        self.assertEqual(self.entry("dan")["metadata"], {"lap": 1})
+        for query in ({}, {"window": "day"}, {"ranking": "round:a"}):
+            self.assertEqual(self.code("GET /entries/dan/attachment", **query), "attachment_not_found")
+        self.assert_lasts()
+
+    def test_a_removed_entry_leaves_no_attachment_with_an_equal_one(self):
+        self.start("alike")
+        self.enter("dan", "a", 3, metadata={"lap": 1}, attachment=GHOST, at="2031-03-03T10:00:00Z")
+        self.enter("dan", "b", 3, metadata={"lap": 2}, at="2031-03-03T10:00:00Z")
+        self.do("DELETE /entries/dan", ranking="round:a")
+        self.assertEqual((self.entry("dan")["metadata"], self.code("GET /entries/dan/attachment")), ({"lap": 2}, "attachment_not_found"))
+
+    def test_undoing_a_reranking_returns_a_corrected_player_without_the_history(self):
+        self.node.administer("PATCH", "/projects/play/settings", {"history": "none"})
+        self.addCleanup(self.node.administer, "PATCH", "/projects/play/settings", {"history": None})
+        self.node.catch_up("access")
+        self.start("left", columns=SUM)
+        replay = self.do("POST /replays", {"without_users": ["ann"]})["id"]
+        self.node.catch_up()
+        self.do(f"POST /replays/{replay}/adopt")
+        self.node.catch_up()
+        self.enter("ann", "c", 100)
+        self.enter("ann", "a", 4, operator="set")
+        self.do("DELETE /entries/ann", ranking="round:c")
+        self.assertEqual(self.scores("left")["ann"], 4)
+        self.node.catch_up()
+        self.do(f"POST /replays/{replay}/undo")
+        self.node.catch_up()
+        self.assertEqual([self.scores("left")["ann"], self.scores("left", window="day")["ann"], self.table()["ann"]], [34] * 3)
         self.assert_lasts()
 
     def test_set_lets_the_best_of_another_level_lead(self):
@@ -77,6 +130,16 @@ class Corrections(BoardTest):
         self.strike("ann", 4)
         self.assertEqual((self.scores("history")["ann"], self.scores("history", ranking="round:a")["ann"]), (40, 10))
 
+    def test_a_preview_tells_opposite_scores_in_opposite_orders_apart(self):
+        self.board = "opposite"
+        self.create("opposite", **LEAGUE, columns=[{"name": "time", "type": "decimal", "operator": "sum"}])
+        for score in (1, -0.5):
+            self.enter("ann", "a", score)
+        replay = self.do("POST /replays", {"columns": [{"name": "time", "type": "decimal", "operator": "latest", "order": "asc"}]})["id"]
+        self.node.catch_up()
+        rankings = self.do(f"GET /replays/{replay}")["comparison"]["rankings"]
+        self.assertEqual([each["same"] for each in rankings], [False] * 4)
+
     def test_one_entry_is_removed(self):
         self.start("removed", columns=SUM)
         self.do("DELETE /entries/ann", ranking="round:b")
@@ -94,7 +157,7 @@ class Corrections(BoardTest):
         for board, definition in {"first": {}, "last": {"tie": "last"}, "added": {"columns": SUM}}.items():
             with self.subTest(board):
                 self.start(board, **definition)
-                self.enter("dan", "b", 20, metadata={"car": 7}, attachment=base64.b64encode(b'{"ghost":1}').decode())
+                self.enter("dan", "b", 20, metadata={"car": 7}, attachment=GHOST)
                 before = self.state()
                 self.do("POST /levels/b/clear")
                 self.assertEqual(self.scores(board), {"ann": 10, "bob": 7})
@@ -102,8 +165,25 @@ class Corrections(BoardTest):
                 self.do("POST /levels/b/undo-clear")
                 self.assertEqual(self.state(), before)
                 self.assertEqual(self.do("GET /entries/dan/attachment", ranking="round:b"), {"ghost": 1})
+                self.assertEqual(self.do("GET /entries/dan/attachment"), {"ghost": 1})
                 self.assertEqual(self.code("POST /levels/b/undo-clear"), "unknown_level")
                 self.assert_lasts()
+
+    def test_a_total_keeps_the_attachment_of_another_level(self):
+        self.start("kept", columns=SUM)
+        self.enter("ann", "a", 1, attachment=GHOST)
+        for action in ("clear", "undo-clear"):
+            self.do(f"POST /levels/b/{action}")
+            self.assertEqual(self.do("GET /entries/ann/attachment"), {"ghost": 1})
+        self.assert_lasts()
+
+    def test_an_undo_brings_back_attachments_in_another_dimension(self):
+        self.start("cars", dimensions=[*LEAGUE["dimensions"], {"name": "car", "of": "run"}], standings={"by": "sum", "dimension": "round"})
+        self.submit("cars", "dan", 9, dimensions={"round": "b", "car": "red"}, attachment=GHOST)
+        self.do("POST /levels/b/clear", by="round")
+        self.assertEqual(self.scores("cars", ranking="car:red"), {})
+        self.do("POST /levels/b/undo-clear", by="round")
+        self.assertEqual(self.do("GET /entries/dan/attachment", ranking="car:red", window="day"), {"ghost": 1})
 
     def test_an_undo_brings_back_nobody_who_was_erased_or_removed(self):
         self.start("gone")
@@ -171,6 +251,19 @@ class Corrections(BoardTest):
                      for level, more in (("a", late), ("b", {}), ("b", late))]
             self.assertEqual(codes, ["level_retired", "level_retired", None])
 
+    def test_a_level_announces_its_leader_right_after_all_time_is_turned_on(self):
+        self.start("on")
+        for attempt in range(1, 6):
+            self.enter("eve", "a", 99)
+            self.do("PATCH", {"rankings_off": ["all-time"]})
+            self.node.catch_up("due_work")
+            self.do("PATCH", {"rankings_off": None})
+            self.do("DELETE /entries/eve", ranking="round:a")
+            self.node.catch_up("feed")
+            events = self.node.ask("GET", "/v1/events?leaderboard=on&type=level.leader_changed&limit=100")["events"]
+            leads = [each["data"] for each in events if not each["data"].get("window") and each["data"]["value"] == "a"]
+            self.assertEqual([lead["user"] for lead in leads].count("ann"), 1 + attempt)
+
     def test_a_corrected_round_follows_a_clear(self):
         self.start("corrected")
         self.do("POST /levels/b/clear")
@@ -203,3 +296,34 @@ class Corrections(BoardTest):
                              ({"do": "undo-clear"}, ["ann", "bob"]), ({"do": "purge", "name": "shown"}, [])):
             self.assertEqual(visitor.submit(editor, **fields).status, 303, fields)
             self.assertEqual(list(self.scores("shown", ranking="round:b")), left)
+
+
+class Expiry(BoardTest):
+    def restart_after(self, days):
+        """An undo expires in real time, so a test clock won't do."""
+        clock = self.node.folder / "clock.so"
+        if not clock.exists():
+            subprocess.run(["gcc", "-shared", "-fPIC", "-o", clock, REPOSITORY / "Tests/Golden/clock.c"], check=True)
+        self.node.environment = os.environ | {"LD_PRELOAD": str(clock), "CLOCK_OFFSET_SECONDS": str(int(days * 86400)),
+                                              "LAUREL_CLOCK_CONFIRM_SECONDS": "0"}
+        self.node.restart(orderly=True)
+        self.node.catch_up("due_work")
+
+    def stored_bytes(self):
+        return self.node.administer("GET", "/projects/play/usage", None)["now"]["stored_bytes"]
+
+    def test_an_undo_and_its_attachments_last_seven_days(self):
+        self.board = "week"
+        self.create("week", **LEAGUE)
+        large = base64.b64encode(b'"' + b"x" * 20_000 + b'"').decode()
+        self.submit("week", "ann", 1, dimensions={"round": "a"}, attachment=GHOST)
+        self.submit("week", "bob", 1, dimensions={"round": "b"}, attachment=large)
+        for level in "ab":
+            self.do(f"POST /levels/{level}/clear")
+        self.restart_after(6.9)
+        self.do("POST /levels/a/undo-clear")
+        self.assertGreater(self.stored_bytes(), 40_000)
+        self.restart_after(7.1)
+        self.assertEqual(self.node.on("week", "POST /levels/b/undo-clear")["code"], "unknown_level")
+        self.assertEqual(self.do("GET /entries/ann/attachment"), {"ghost": 1})
+        self.assertLess(self.stored_bytes(), 20_000)

@@ -22,9 +22,11 @@ class Restartable:
         self.folder, self.key = folder, ""
         self.running = contextlib.ExitStack()
         self.connections: dict[tuple[int, int], http.client.HTTPConnection] = {}
+        self.environment: dict[str, str] | None = None
 
     def start(self) -> None:
-        self.laureld = self.running.enter_context(Laureld(self.folder, *on_free_ports("http", "admin"), "shards=4", SMALL_SEGMENTS))
+        settings = [*on_free_ports("http", "admin"), "shards=4", SMALL_SEGMENTS]
+        self.laureld = self.running.enter_context(Laureld(self.folder, *settings, environment=self.environment))
         self.port, self.admin = self.laureld.port(), f"127.0.0.1:{self.laureld.port('admin')}"
         self.live_key = self.laureld.secret("admin.key")
 

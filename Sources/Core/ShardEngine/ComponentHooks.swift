@@ -183,6 +183,7 @@ extension Components: ShardHooks {
         shard.strikes.noteRemovalInStrikes(of: user, from: leaderboard, includingSealed: includingSealed)
         shard.inboxes.dropNotes(of: user, from: leaderboard)
         leaderboard.dropClearedEntries(of: user)
+        leaderboard.members.removeParkedAttachments(of: user)
         if includingSealed { leaderboard.members.removeAttachments(of: user) }
     }
 

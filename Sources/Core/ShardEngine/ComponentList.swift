@@ -25,6 +25,7 @@ enum Components: ComponentList {
     private static let workOfRankings: [any TimedWork.Type] = [
         DraftExpiry.self, OverdueSearch.self, ReviewedResults.self, RunExpiry.self, ResultRelease.self, RunChecks.self,
         SeasonClosing.self, LevelPasses.self, ResultConclusion.self, TicketExpiry.self, LevelClearing.self,
-        LevelUpdates.self, ClearedEntries.self, EntryExpiry.self, AttachmentExpiry.self, SeasonCleanup.self,
+        LevelUpdates.self, ClearedEntries.self, EntryExpiry.self, AttachmentExpiry.self, ParkedAttachmentExpiry.self,
+        SeasonCleanup.self,
     ]
 }

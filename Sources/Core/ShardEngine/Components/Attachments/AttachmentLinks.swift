@@ -70,13 +70,18 @@ extension Members {
 
     /// Removes the first links of one dropped season.
     func removeAbandonedAttachments(limit: Int) {
-        guard let store = states.attachments, let tag = firstAbandonedTag else { return }
+        if let tag = firstAbandonedTag { removeAttachments(in: .abandoned(tag), limit: limit) }
+    }
+
+    /// Removes the first links of a ranking, and its tag with the last.
+    func removeAttachments(in ranking: SeasonName, limit: Int) {
+        guard let store = states.attachments, let tag = store.tags[ranking] else { return }
         let links = notes.first(limit, withPrefix: AttachmentNote.linkPrefix(tag))
         for note in links {
             if let link: AttachmentLink = notes.decoded(note.key) { size.storedBytes -= store.release(link) }
             changeNotes { $0[note.key] = nil }
         }
-        if links.count < limit { setTag(nil, of: .abandoned(tag)) }
+        if links.count < limit { setTag(nil, of: ranking) }
     }
 
     fileprivate func setTag(_ tag: UInt32?, of ranking: SeasonName) {

@@ -11,7 +11,7 @@ final class AttachmentStore: AttachedPieces {
     private(set) var unstored: [Int: [UInt8]] = [:]
     /// The size of all attachments. One that several entries share counts once.
     private(set) var byteCount = 0
-    var tags: [SeasonName: UInt32] = [:]
+    var tags: [SeasonName: UInt32] = [:] { didSet { knownParked = nil } }
     /// While the owner enters a score with an attachment: the boards whose entry it has set.
     var recipients: [Board]?
     /// And the run that it has stored.
@@ -26,6 +26,7 @@ final class AttachmentStore: AttachedPieces {
     /// No lower slot is free.
     private var firstFree = 0
     private var unstoredByteCount = 0
+    private var knownParked: [SeasonName]?
 
     init() {}
 
@@ -46,6 +47,14 @@ final class AttachmentStore: AttachedPieces {
     }
 
     var memoryBytes: Int { 256 + serials.capacity * 20 + (tags.count + unstored.count) * 96 + unstoredByteCount }
+
+    /// The names of links that wait for the undo of a level's clear, the first to expire first.
+    var parked: [SeasonName] {
+        if let knownParked { return knownParked }
+        let found = tags.keys.filter { $0.parkedUntil != nil }.sorted { ($0.id, $0.window) < ($1.id, $1.window) }
+        knownParked = found
+        return found
+    }
 
     /// Returns the lowest free slot, which is the same on all replicas. The caller links it at once.
     func add(_ bytes: [UInt8]) -> Int {

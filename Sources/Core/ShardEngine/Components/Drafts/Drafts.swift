@@ -99,6 +99,15 @@ package struct Drafts {
         shard.note(Note.stale(user), ReplayedUser(user: user, time: record.time), in: leaderboard, &record)
     }
 
+    /// Whether the draft keeps a left-out player's entries for an undo, and the history may not have their scores. A
+    /// correction then changes them directly, since `refreshDraft` would replace them with the real ones.
+    func hasOnlyCopy(ofEntriesOf user: [UInt8], in whole: Leaderboard) -> Bool {
+        guard let draft = whole.draft, draft.state.isAdopted, draft.state.isFilled, !draft.state.usesHistory,
+            draft.rebuiltWindows.isEmpty
+        else { return false }
+        return whole[Note.leftOut(user)] != nil && whole[Note.stale(user)] == nil
+    }
+
     func eraseReplayNotes(of user: [UInt8], in leaderboard: Leaderboard, _ record: inout RecordBuilder) {
         if let fill = leaderboard.draft?.fill {
             if fill.tallies[user] != nil, let member = leaderboard.members.find(user) {

@@ -112,7 +112,9 @@ package struct LevelClearing {
         let removal = StoredLevel.Clear(arrivedBy: record.time, at: whole.time(at: record.time), request: nil)
         let all = Array((removals + [removal]).suffix(StoredLevel.clearCountMax))
         shard.setNote(id.removalNote(of: user), all.encoded, in: whole, &record)
-        shard.drafts.refreshDraft(of: user, in: whole, into: &record)
+        if !shard.drafts.hasOnlyCopy(ofEntriesOf: user, in: whole) {
+            shard.drafts.refreshDraft(of: user, in: whole, into: &record)
+        }
         for former in leaders { shard.announceLeaders(since: former, into: &record) }
         whole.recheck()
         return shard.levels.change(of: id, in: whole, isChange: true)

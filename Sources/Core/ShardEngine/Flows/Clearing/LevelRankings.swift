@@ -3,6 +3,10 @@ import ShardModel
 
 /// A level with everything that is derived from it: the mix, and the levels of other dimensions. Valid for one step.
 struct LevelRankings {
+    private typealias Plan = [(owner: Leaderboard, changes: [LevelRemainder.Change])]
+    /// Of an attachment's link. Without a target, it is removed.
+    private typealias Move = (owner: Leaderboard, source: SeasonName, target: SeasonName?)
+
     let level: Leaderboard
     private let whole: Leaderboard
     private let shard: Shard
@@ -34,18 +38,14 @@ struct LevelRankings {
     /// - Parameter place: set to keep the entries for an undo
     func remove(_ user: [UInt8], keeping place: UInt32?, _ record: inout RecordBuilder) throws(Refusal) {
         let lost = level.openEntries(of: user)
-        var plan: [(owner: Leaderboard, changes: [LevelRemainder.Change])] = []
-        for other in crossing.having(user, &record) {
-            try catchUp(other, &record)
-            plan.append((other, remainder.withoutCopies(of: lost, among: other.openEntries(of: user))))
-        }
-        let mix = remainder.changes(of: whole.openEntries(of: user), without: lost) {
-            siblings.having(user, &record).map { $0.openEntries(of: user) }
-        }
-        plan.append((whole, mix))
-        record.work += 1 + lost.count + 2 * mix.count
+        for other in crossing.having(user, &record) { try catchUp(other, &record) }
+        var (plan, moves) = removal(of: user, fromDraft: false, isParking: place != nil, &record)
         guard let place else {
-            try rewrite(plan, of: user, reserving: 0, &record)
+            if shard.drafts.hasOnlyCopy(ofEntriesOf: user, in: whole) {
+                let drafted = removal(of: user, fromDraft: true, isParking: false, &record)
+                (plan, moves) = (plan + drafted.plan, moves + drafted.moves)
+            }
+            try rewrite(plan, of: user, after: moves, reserving: 0, &record)
             if lost.isEmpty { return shard.clearedEntries.drop(user, in: level, &record) }
             user.withUnsafeBytes { name in
                 let wasThere = shard.apply(
@@ -55,16 +55,49 @@ struct LevelRankings {
             return
         }
         let kept = ClearedPlayer(user: user, place: place, entries: entries(lost, of: user, before: plan))
-        try rewrite(plan, of: user, reserving: kept.encoded.count + 512 * (lost.count + 2), &record)
+        try rewrite(plan, of: user, after: moves, reserving: kept.encoded.count + 512 * (lost.count + 2), &record)
         shard.clearedEntries.keep(kept, in: level, &record)
         for (season, _) in lost { shard.rewriteEntry(of: user, in: season, of: level, to: nil, into: &record) }
         record.work += 2 + lost.count
     }
 
+    /// What the other rankings lose with a player's entries on the level.
+    private func removal(of user: [UInt8], fromDraft isDraft: Bool, isParking: Bool, _ record: inout RecordBuilder)
+        -> (plan: Plan, moves: [Move])
+    {
+        func entries(_ owner: Leaderboard) -> LevelRemainder.Entries { owner.openEntries(of: user, inDraft: isDraft) }
+        let lost = entries(level)
+        var plan: Plan = crossing.having(user, &record).map {
+            ($0, remainder.withoutCopies(of: lost, among: entries($0)))
+        }
+        let mix = remainder.changes(of: entries(whole), without: lost) { siblings.having(user, &record).map(entries) }
+        plan.append((whole, mix))
+        record.work += 1 + lost.count + 2 * mix.count
+        var moves: [Move] = []
+        for (index, (owner, changes)) in plan.enumerated() {
+            for (place, (season, _)) in changes.enumerated() {
+                let name = isDraft ? Draft.name(of: season) : season
+                plan[index].changes[place].season = name
+                let (ranking, at) = (name ?? .allTimeRanking, owner.storedEntry(of: user, in: name)?.at)
+                guard owner.members.attachmentLink(of: user, in: ranking) != nil,
+                    lost.contains(where: { $0.entry.at == at && (owner !== whole || $0.season == season) })
+                else { continue }
+                moves.append((owner, ranking, isParking ? parked(ranking) : nil))
+            }
+        }
+        return (plan, moves)
+    }
+
+    /// Where a ranking's attachments from this level wait for an undo.
+    private func parked(_ ranking: SeasonName) -> SeasonName? {
+        guard let name = level.rankedLevel, let clear = level.clearedEntries else { return nil }
+        return ranking.parked(byClearOf: name, at: clear.clearedAt)
+    }
+
     /// Brings a player back to the rankings that are still running, or whose result no prize depends on.
     func restore(_ player: ClearedPlayer, _ record: inout RecordBuilder) throws(Refusal) {
         let user = player.user
-        var plan: [(owner: Leaderboard, changes: [LevelRemainder.Change])] = []
+        var (plan, returns) = (Plan(), [Move]())
         func add(_ kept: ClearedPlayer.Kept, to owner: Leaderboard) {
             let current = owner.storedEntry(of: user, in: kept.season)
             guard takesEntries(kept.season, in: owner, at: record.time),
@@ -74,6 +107,11 @@ struct LevelRankings {
                 entry.values = player.entries.first { $0.owner == .mix && $0.season == kept.season }?.entry.values ?? []
             }
             plan.append((owner, [(kept.season, entry)]))
+            let ranking = kept.season ?? .allTimeRanking
+            guard entry.at == kept.entry.at, entry.metadata == kept.entry.metadata, let source = parked(ranking),
+                owner.members.attachmentLink(of: user, in: source) != nil
+            else { return }
+            returns.append((owner, source, ranking))
         }
         // All-time first, because an entry in a season needs one there.
         for kept in player.entries.reversed() {
@@ -88,7 +126,8 @@ struct LevelRankings {
                 add(kept, to: other)
             }
         }
-        try rewrite(plan, of: user, reserving: 0, &record)
+        try rewrite(plan, of: user, after: [], reserving: returns.count * Attachments.moveByteCountMax, &record)
+        make(returns, of: user, &record)
         shard.clearedEntries.finishReturn(of: user, to: level, &record)
         record.work += 2 + 2 * plan.count
     }
@@ -104,7 +143,7 @@ struct LevelRankings {
 
     private func entries(
         _ lost: LevelRemainder.Entries, of user: [UInt8],
-        before plan: [(owner: Leaderboard, changes: [LevelRemainder.Change])]
+        before plan: Plan
     ) -> [ClearedPlayer.Kept] {
         var kept = lost.map { ClearedPlayer.Kept(owner: .level, season: $0.season, entry: $0.entry) }
         for (owner, changes) in plan {
@@ -137,7 +176,7 @@ struct LevelRankings {
 
     /// Makes all changes or none.
     private func rewrite(
-        _ plan: [(owner: Leaderboard, changes: [LevelRemainder.Change])], of user: [UInt8], reserving byteCount: Int,
+        _ plan: Plan, of user: [UInt8], after moves: [Move], reserving byteCount: Int,
         _ record: inout RecordBuilder
     ) throws(Refusal) {
         // With room for the removal from the level, its note, and the end of the clear.
@@ -147,16 +186,34 @@ struct LevelRankings {
                 RewriteOperation(
                     leaderboard: 0, season: season, user: user, entry: entry, earlierTieCount: nil, content: .zero))
         }
+        for (owner, changes) in plan {
+            let linked = changes.count {
+                owner.members.attachmentLink(of: user, in: $0.season ?? .allTimeRanking) != nil
+            }
+            count += linked * Attachments.moveByteCountMax
+        }
         try record.reserve(count)
+        make(moves, of: user, &record)
         for (owner, changes) in plan {
             let former = owner === whole || owner === level ? nil : shard.leadingMembers(of: owner)
             for (season, entry) in changes {
+                // A total that gains or loses the level's share keeps the attachment of its latest score.
+                let (old, ranking) = (owner.storedEntry(of: user, in: season), season ?? .allTimeRanking)
+                let carries = old?.at == entry?.at && old?.metadata == entry?.metadata && old?.score != entry?.score
+                if carries { make([(owner, ranking, .carried)], of: user, &record) }
                 shard.rewriteEntry(of: user, in: season, of: owner, to: entry, into: &record)
+                if carries { make([(owner, .carried, ranking)], of: user, &record) }
             }
             if let former { shard.announceLeaders(replacing: former, in: owner, &record) }
         }
         // Readers of a level wait for the whole's last record.
         shard.changed(whole)
+    }
+
+    private func make(_ moves: [Move], of user: [UInt8], _ record: inout RecordBuilder) {
+        for (owner, source, target) in moves {
+            shard.attachments.move(of: user, from: source, to: target, in: owner, &record)
+        }
     }
 }
 
@@ -169,9 +226,13 @@ extension [Leaderboard] {
 }
 
 extension Leaderboard {
-    fileprivate func openEntries(of user: [UInt8]) -> LevelRemainder.Entries {
+    /// By the names of the real rankings.
+    fileprivate func openEntries(of user: [UInt8], inDraft isDraft: Bool = false) -> LevelRemainder.Entries {
         guard let member = members.find(user) else { return [] }
-        let seasons: [SeasonName?] = slots(withEntryOf: member).filter { !$0.isDraft }.map { $0.name }
-        return (seasons + [nil]).compactMap { season in storedEntry(of: user, in: season).map { (season, $0) } }
+        let open = slots(withEntryOf: member).filter { $0.isDraft == isDraft }
+        let seasons: [SeasonName?] = open.compactMap { isDraft ? $0.ranking : $0.name }.map { Optional($0) }
+        return (seasons + [nil]).compactMap { season in
+            storedEntry(of: user, in: isDraft ? Draft.name(of: season) : season).map { (season, $0) }
+        }
     }
 }

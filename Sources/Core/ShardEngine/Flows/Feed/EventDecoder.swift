@@ -233,6 +233,7 @@ package struct EventDecoder: Sendable {
         case .requestArchive: _ = try RequestArchiveOperation(from: &reader)
         case .postponeExpiry: _ = try PostponeExpiryOperation(from: &reader)
         case .clearedEntries: _ = try ClearedEntriesOperation(from: &reader)
+        case .moveAttachment: _ = try MoveAttachmentOperation(from: &reader)
         case .cleanUp: _ = try CleanupOperation(from: &reader)
         case .run: _ = try RunOperation(from: &reader)
         case .detach: _ = try DetachOperation(from: &reader)

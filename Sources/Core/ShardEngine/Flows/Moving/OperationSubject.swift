@@ -34,7 +34,7 @@ struct OperationSubject {
             numbers = [try varint()]
         case .note, .claim, .membership, .reviewRules, .review, .hiding, .settle, .upgradeClaim, .rewrite, .strike,
             .settleLevel, .contacts, .postponeExpiry, .attach, .unmark, .freeValues, .cleanUp, .run, .dropRuns,
-            .unchangedRun, .detach, .conclude, .clearedEntries:
+            .unchangedRun, .detach, .moveAttachment, .conclude, .clearedEntries:
             numbers = [try reader.read()]
         case .redefine, .reschedule, .deleteLeaderboard: (numbers, redefines) = ([try varint()], true)
         case .draft, .trash: (numbers, redefines) = ([try reader.read()], true)

@@ -183,6 +183,7 @@ extension Shard {
         case .note: apply(try prepare(NoteOperation(from: &reader), load))
         case .settleLevel: apply(try prepare(SettleLevelOperation(from: &reader), load))
         case .clearedEntries: apply(try prepare(ClearedEntriesOperation(from: &reader), load))
+        case .moveAttachment: apply(try prepare(MoveAttachmentOperation(from: &reader), load))
         case .conclude: apply(try prepare(ConcludeOperation(from: &reader), load))
         case .settle: apply(try prepare(SettleOperation(from: &reader), load))
         case .upgradeClaim: apply(try prepare(UpgradeOperation(from: &reader), load))

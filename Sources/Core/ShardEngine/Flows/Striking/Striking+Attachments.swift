@@ -61,10 +61,15 @@ extension Striking {
     /// Without snapshots, which have no attachments.
     private func rewritten(by strike: StrikeResult, in whole: Leaderboard) -> [(Leaderboard, SeasonName?)] {
         strike.changes.compactMap { change in
-            if whole.showsAllTime(change.season?.window ?? "") { return nil }
+            if whole.showsAllTime(change.season?.window ?? "") || change.replacesOnlyMetadata { return nil }
             guard let value = change.level else { return (whole, change.season) }
             let level = LevelKey(whole: whole.key, dimension: value.name, value: value.value)
             return shard.number(of: level, in: whole).map { (shard.residentLeaderboard($0), change.season) }
         }
     }
+}
+
+extension StrikeResult.Change {
+    /// Whether the entry comes from another score with the same value and time. Links don't tell those two apart.
+    var replacesOnlyMetadata: Bool { before?.state == after?.state && before?.metadata != after?.metadata }
 }

@@ -83,6 +83,9 @@ package struct Striking {
             shard.rewriteEntry(
                 of: user, in: change.season, of: ranking.leaderboard, to: change.after,
                 earlierTieCount: former?.earlierTieCount, into: &record)
+            guard change.replacesOnlyMetadata else { continue }
+            let name = change.season ?? .allTimeRanking
+            shard.attachments.move(of: user, from: name, to: nil, in: ranking.leaderboard, &record)
         }
         shard.drafts.refreshDraft(of: user, in: whole, into: &record)
         for former in leaders { shard.announceLeaders(since: former, into: &record) }
@@ -98,7 +101,7 @@ package struct Striking {
             let operation = RewriteOperation(
                 leaderboard: 0, season: change.season, user: result.subject.user, entry: change.after,
                 earlierTieCount: Int(UInt32.max), content: .zero)
-            count += record.measure(operation)
+            count += record.measure(operation) + (change.replacesOnlyMetadata ? Attachments.moveByteCountMax : 0)
         }
         try record.reserve(count)
     }

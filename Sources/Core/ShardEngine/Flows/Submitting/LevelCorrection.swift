@@ -5,9 +5,14 @@ import ShardModel
 ///
 /// The derived entries are logged in the score's terms, so that it has one operation, one outcome and one event like any other.
 struct LevelCorrection {
+    private typealias Derived = (season: SeasonName?, entry: StoredEntry, isOwn: Bool)
+
     /// The terms to log.
     let terms: [UInt8]
-    private var entries: [(season: SeasonName?, entry: StoredEntry, isOwn: Bool)] = []
+    private let at: Timestamp
+    private let entries: [Derived]
+    /// By the draft's names. Nil unless it has the only copy of the player's entries.
+    private let drafted: [Derived]?
 
     /// Nil for any other score. Precondition: the levels are in memory.
     @inline(never)
@@ -27,20 +32,31 @@ struct LevelCorrection {
                 && operation.lateSeason(of: $0.window) == nil
         }
         var siblings: [Leaderboard]?
-        for season in [nil] + slots.map({ Optional($0.name) }) {
-            guard let current = whole.storedEntry(of: user, in: season) else { continue }
-            let old = level?.storedEntry(of: user, in: season)
-            do {
-                let new = try rules.entry(old, after: score, by: .set) ?? score
-                let derived = try LevelRemainder(rules).entry(current, replacing: old, with: new) {
-                    siblings =
-                        siblings
-                        ?? shard.levels(of: whole, having: user).filter { $0 !== level && whole.isSibling($0, of: key) }
-                    return siblings?.compactMap { $0.storedEntry(of: user, in: season) } ?? []
-                }
-                entries.append((season, derived, derived.at == new.at))
-            } catch { throw .score(error) }
+        func derive(in seasons: [SeasonName?]) throws(Refusal) -> [Derived] {
+            var entries: [Derived] = []
+            for season in seasons {
+                guard let current = whole.storedEntry(of: user, in: season) else { continue }
+                let old = level?.storedEntry(of: user, in: season)
+                do {
+                    let new = try rules.entry(old, after: score, by: .set) ?? score
+                    let derived = try LevelRemainder(rules).entry(current, replacing: old, with: new) {
+                        siblings =
+                            siblings
+                            ?? shard.levels(of: whole, having: user).filter {
+                                $0 !== level && whole.isSibling($0, of: key)
+                            }
+                        return siblings?.compactMap { $0.storedEntry(of: user, in: season) } ?? []
+                    }
+                    entries.append((season, derived, derived.at == new.at))
+                } catch { throw .score(error) }
+            }
+            return entries
         }
+        let seasons: [SeasonName?] = [nil] + slots.map { Optional($0.name) }
+        let entries = try derive(in: seasons)
+        let isDrafted = shard.drafts.hasOnlyCopy(ofEntriesOf: user, in: whole)
+        drafted = isDrafted ? try derive(in: seasons.map { Draft.name(of: $0) }) : nil
+        (self.entries, at) = (entries, operation.at)
         terms.override = .setOnLevel
         terms.derived = entries.map {
             .init(window: $0.season?.window, score: $0.entry.score, at: $0.entry.at, isOwn: $0.isOwn)
@@ -50,11 +66,20 @@ struct LevelCorrection {
 
     /// Call this after the score. An entry that comes from another level gets that one's metadata, and no attachment.
     func finish(for user: [UInt8], in whole: Leaderboard, of shard: Shard, into record: inout RecordBuilder) {
-        for (season, entry, _) in entries {
+        let all = entries + (drafted ?? [])
+        for (season, entry, _) in all {
             shard.rewriteEntry(of: user, in: season, of: whole, to: entry, into: &record)
         }
-        whole.members.withholdAttachment(from: entries.filter { !$0.isOwn }.map { $0.season ?? .allTimeRanking })
-        shard.drafts.refreshDraft(of: user, in: whole, into: &record)
+        whole.members.withholdAttachment(from: all.filter { !$0.isOwn }.map { $0.season ?? .allTimeRanking })
+        guard drafted != nil else { return shard.drafts.refreshDraft(of: user, in: whole, into: &record) }
+        // Where the score is the player's first, both sides have the same entry.
+        let open = whole.slots(at: at).filter { !$0.isClosed && !$0.isDraft }
+        for season in [nil] + open.map({ Optional($0.name) }) {
+            let name = Draft.name(of: season)
+            guard whole.board(named: name) != nil, whole.storedEntry(of: user, in: name) == nil else { continue }
+            let entry = whole.storedEntry(of: user, in: season)
+            shard.rewriteEntry(of: user, in: name, of: whole, to: entry, into: &record)
+        }
     }
 }
 

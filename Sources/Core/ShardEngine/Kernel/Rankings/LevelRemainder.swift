@@ -57,8 +57,11 @@ struct LevelRemainder {
     {
         var left = current
         if let current, let old, case let columns = columns(of: current, from: old), !columns.isEmpty {
-            let isOfSums = merging.columns.allSatisfy { $0.operator == .sum }
-            left = remove(old, in: columns, from: current, leaving: isOfSums ? nil : merged(others()))
+            // Sums need the other levels only for a time and metadata, which the new entry usually brings.
+            let isEnough =
+                merging.columns.allSatisfy { $0.operator == .sum } && new.at >= current.at
+                && merging.columns.indices.contains { new.score.value($0).double != 0 }
+            left = remove(old, in: columns, from: current, leaving: isEnough ? nil : merged(others()))
         }
         return try adding(new, to: left)
     }

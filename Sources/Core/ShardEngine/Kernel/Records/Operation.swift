@@ -78,6 +78,7 @@ enum OperationTag: UInt8 {
     case conclude = 127
     case clearedEntries = 128
     case detach = 132
+    case moveAttachment = 136
 }
 
 /// An operation that a record holds as its tag, followed by what `write` writes.

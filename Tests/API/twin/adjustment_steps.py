@@ -8,6 +8,7 @@ from laureld import Document
 from twin.adjustments import Adjustment
 from twin.checks import Checks
 from twin.entries import RefusedError, text
+from twin.standings import Standings
 
 
 class AdjustmentSteps(Checks):
@@ -30,6 +31,15 @@ class AdjustmentSteps(Checks):
                 raise RefusedError("season_closed")
             self.seen["adjustment forced"] += 1
 
+    def unit(self, new: Adjustment) -> str:
+        """The present rule's, unless the ended seasons that it counts in all have the other."""
+        board = self.board
+        ended = [season for season in board.ended_seasons(self.now) if season not in board.snapshots.taken and new.counts_in(season)]
+        units = [rule["by"] for season in ended if (rule := Standings(board, season).rule)]
+        present = board.definition["standings"]["by"]
+        self.seen["adjustment in a former unit"] += bool(units) and present not in units
+        return str(present if present in units or not units else units[0])
+
     def adjust(self) -> None:
         """Not for a player who has lost their entry, whom the server may still know."""
         board, chance = self.board, self.managing
@@ -46,6 +56,7 @@ class AdjustmentSteps(Checks):
             if user not in board.all_time.entries:
                 raise RefusedError("unknown_user")
             self.require_force(new, force)
+            new.by = self.unit(new)
             board.adjustments.append(new)
             self.audited["standings.adjust"] += 1
             return new.document()

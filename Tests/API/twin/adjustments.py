@@ -18,10 +18,12 @@ class Adjustment:
     reason: str
     at: datetime
     id: str = ""
+    by: str = ""
+    """It counts only in standings of this kind."""
 
     def counts_in(self, season: Season | None) -> bool:
         return not season or season.start <= self.at < season.end
 
     def document(self) -> Document:
         return {"user": self.user, "points": float(self.points), "reason": self.reason, "at": text(self.at),
-                **({"id": self.id} if self.id else {})}
+                **({"id": self.id} if self.id else {}), **({"by": self.by} if self.by else {})}

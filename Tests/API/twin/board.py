@@ -139,7 +139,9 @@ class Board:
         return str(seat.cohort) if seat and seat.cohort and seat.season is season else None
 
     def rewards(self, season: Season) -> list[Document]:
-        return [reward for reward in self.rules(season)["rewards"] if reward["window"] == season.window]
+        """A season without scores has no terms of its own."""
+        rules = self.rules(season) if season.seals_at or season.definition else self.definition
+        return [reward for reward in rules["rewards"] if reward["window"] == season.window]
 
     def has_prizes(self, season: Season) -> bool:
         has_leagues = season.window == "day" and "leagues" in self.definition.get("tournament", {})

@@ -62,6 +62,10 @@ class CorrectionSteps(LevelSteps):
         if "code" not in self.check(f"POST /levels/{car}/undo-clear", undo) and clear:
             sizes = self.attachments_on(car)
             self.compare(f"attachments on {car}", sizes, {user: size for user, size in clear.attachments.items() if user in sizes})
+            mixed = self.attachments_by_run("scores")
+            returned = {run: size for run, size in clear.in_mix.items() if run in mixed}
+            self.compare("attachments in the mix", mixed, returned)
+            self.seen["attachment returned to the mix"] += len(returned)
 
     def purge_level(self) -> None:
         board, car = self.board, self.managing.choice(LEVELS)

@@ -80,6 +80,10 @@ class LevelSteps(ScoreSteps):
     def attachments_on(self, car: str) -> dict[str, int | None]:
         return {row["user"]: row.get("attachment_bytes") for row in self.ask("GET /top", ranking=f"car:{car}")["entries"]}
 
+    def attachments_by_run(self, ranking: str) -> dict[str, int | None]:
+        rows = self.ask("GET /top", ranking=ranking, metadata="true")["entries"]
+        return {row["metadata"]["run"]: row.get("attachment_bytes") for row in rows}
+
     def clear_level(self) -> None:
         board, car = self.board, self.chance.choice(LEVELS)
         if not board.all_time.runs[car]:
@@ -91,5 +95,7 @@ class LevelSteps(ScoreSteps):
         self.replays.pop(self.name, None)
         board.clear_level(car, self.now)
         board.levels.undoable[car].attachments = self.attachments_on(car)
+        own = self.attachments_by_run(f"car:{car}")
+        board.levels.undoable[car].in_mix = {run: size for run, size in self.attachments_by_run("scores").items() if size and run in own}
         self.check(f"POST /levels/{car}/clear", lambda: board.levels.document(car), once=f"clear-{len(self.log)}")
         self.audited["level.clear"] += 1

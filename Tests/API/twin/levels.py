@@ -18,6 +18,8 @@ class Clear:
     scores: dict[Table, list[Score]]
     attachments: dict[str, int | None] = field(default_factory=dict)
     """Their sizes on the level, by player."""
+    in_mix: dict[str, int] = field(default_factory=dict)
+    """The sizes of those that the mix had too, by the run in their metadata."""
     is_vague: bool = False
     """The model can't predict an undo."""
 

@@ -48,5 +48,8 @@ def corrected(mix: Entry, levels: dict[str, Entry], score: Score, columns: list[
     old, others = levels.get(score.car or ""), [entry for car, entry in levels.items() if car != score.car]
     new = combine(old, score, columns)
     assert new
+    if all(column["operator"] == "sum" for column in columns) and any(new.score) and new.at >= mix.at:
+        # It is the latest score to change the total. A later one on another level has added nothing.
+        others = []
     entry = joined(without(mix, old, others, columns) if old else mix, new, columns)
     return entry if entry != mix else None

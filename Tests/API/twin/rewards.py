@@ -353,6 +353,10 @@ def listed_payouts(board: Board, season: Season, now: datetime) -> list[Payout]:
     return sorted(listed, key=lambda payout: order.index(payout.name))
 
 
+def purged_payouts(board: Board, season: Season, now: datetime) -> list[Payout]:
+    return [LevelPayout(board, season, now, car) for car in sorted(season.purged)]
+
+
 def conclude(board: Board, season: Season, now: datetime) -> None:
     """Adds a season's `result.settled`, unless one of its rankings has yet to be announced."""
     if season.unannounced:

@@ -37,7 +37,7 @@ class Season:
     retired: set[str] = field(default_factory=set)
     """The levels that were retired at its end. Set when it is sealed."""
     purged: set[str] = field(default_factory=set)
-    """The levels that were purged after it closed. Their claims stay, but lists omit them."""
+    """The levels that were purged after it closed. Lists have their claims last."""
     hold: str | None = None
     settled_by: str | None = None
     settled_at: datetime | None = None

@@ -30,7 +30,7 @@ class Standings:
             self.rule, self.retired = season.definition["standings"], season.retired
         self.placed = set(board.places(season)) if season else self.table.entries.keys() - board.moderation.hidden()
         self.adjustments: dict[str, Fraction] = defaultdict(Fraction)
-        for adjustment in board.adjustments:
+        for adjustment in [each for each in board.adjustments if self.rule and each.by == self.rule["by"]]:
             if adjustment.counts_in(season) or (season and season.window == board.snapshots.rule["name"] and adjustment.at < season.end):
                 self.adjustments[adjustment.user] += adjustment.points
 

@@ -47,12 +47,14 @@ class TrashSteps(Session):
             self.deleted = None
 
     def send_queue_after_clear(self) -> None:
-        """On a leaderboard of its own, because a clear's time is real, and the others have test clocks."""
+        """On a leaderboard of its own, because the model ignores the clears of the others."""
         if not (player := self.credential("ivy")):
             return
         queued = {"leaderboard": "launch", "user": "ivy", "score": 1, "at": text(datetime.now(UTC) - timedelta(minutes=5))}
         self.check("POST /v1/leaderboards", dict, {"id": "launch"})
         self.check(UPDATE, lambda: {"accepted": True}, queued, key=player)
+        if self.seed % 2:
+            self.check("POST /v1/leaderboards/launch/clock", dict, seconds=10)
         self.check("POST /v1/leaderboards/launch/clear", dict)
         self.check(UPDATE, lambda: {"code": "level_cleared"}, queued, key=player)
         self.check(UPDATE, lambda: {"accepted": True}, queued)

@@ -53,7 +53,7 @@ class WinnerSteps(Checks):
         page = self.check("GET /winners", lambda: winners.frame() | {"next": None}, **query)
         if page["waiting_for"] not in waits:
             raise MismatchError(f"{request} waits for {page['waiting_for']}, expected {waits}")
-        displaced = [] if user else winners.displaced()
+        displaced = winners.displaced(user)
         first, last = page["winners"][:len(expected)], page["winners"][len(expected):]
         self.compare(request, {"winners": by_section(first), "displaced": by_player(last)},
                      {"winners": expected, "displaced": by_player(displaced)})

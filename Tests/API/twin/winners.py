@@ -7,7 +7,7 @@ from laureld import Document
 
 from twin.board import Board
 from twin.entries import RefusedError, text
-from twin.rewards import Payout, listed_payouts
+from twin.rewards import Payout, listed_payouts, purged_payouts
 from twin.seasons import Season
 
 
@@ -40,8 +40,14 @@ class Winners:
     def rows(self, user: str | None) -> list[Document]:
         return [row for payout in listed_payouts(self.board, self.season, self.now) for row in payout.rows(user)]
 
-    def displaced(self) -> list[Document]:
-        return [row for payout in listed_payouts(self.board, self.season, self.now) for row in payout.displaced()]
+    def displaced(self, user: str | None) -> list[Document]:
+        """One player's `rows` lack only the claims on purged levels."""
+        rows = [row for payout in listed_payouts(self.board, self.season, self.now) for row in payout.displaced() if not user]
+        return rows + [payout.row(each) for payout, each in self.purged_claims() if user in (None, each)]
+
+    def purged_claims(self) -> list[tuple[Payout, str]]:
+        visible = self.season.table.entries.keys() - self.board.moderation.hidden()
+        return [(payout, user) for payout in purged_payouts(self.board, self.season, self.now) for user in payout.claims if user in visible]
 
     def claim(self, user: str, key: str | None) -> Document:
         if not key:
@@ -49,7 +55,8 @@ class Winners:
         if (state := self.progress()[0]) != "settled":
             raise RefusedError("claims_held" if state == "held" else "season_not_final")
         prizes, refusals = [], []
-        for payout in listed_payouts(self.board, self.season, self.now):
+        purged = [payout for payout, each in self.purged_claims() if each == user]
+        for payout in listed_payouts(self.board, self.season, self.now) + purged:
             try:
                 claim = payout.claim(user, key)
             except RefusedError as refusal:

@@ -325,6 +325,9 @@ Verified runs:
     python: recording = laurel.leaderboard("glide").run_attachment("RUN_ID")
     csharp: var recording = await laurel.Leaderboard("glide").RunAttachmentAsync("RUN_ID");
     swift: let recording = try await laurel.leaderboard("glide").runAttachment("RUN_ID")
+  reopenRuns:
+    id: glide
+    body: {build: "1.5"}
   decideRun:
     id: glide
     body: {verdict: reject, reason: The video is cut.}

@@ -162,6 +162,8 @@ struct Round {
     private func nextLeague(of user: [UInt8]) -> Int {
         guard let ladder = leaderboard.ladder else { return 0 }
         guard let last = leaderboard[Note.seat(of: user)] else { return ladder.number(of: 0) }
+        // A run finishes after its player has joined the next season, which has moved them already.
+        if season.start < last.seasonStart { return last.league }
         let rung = ladder.rung(of: league(of: user, after: last))
         let lost = ladder.leagues.idleSeasons.map { missedSeasons(after: last, countMax: rung * $0) / $0 } ?? 0
         return ladder.number(of: rung - lost)

@@ -228,9 +228,13 @@ extension Leaderboard {
             || user.withUnsafeBytes { account?.hasBan(on: $0) } == true
     }
 
-    /// Whether one of a run's levels was cleared since it began to wait.
+    /// Whether one of a run's levels was cleared since it arrived.
     func wasCleared(_ stored: StoredRun) -> Bool {
         let levels = stored.run.attributes.filter { form.definition.runDimensions.contains($0.name) }
+        // One that was entered at once began to wait later, or never.
+        if stored.run.isRanked {
+            return levels.contains { clears(of: $0, affecting: stored.run.user).contains { stored.run.at < $0.at } }
+        }
         return stored.queuedAt.flatMap { clearTime(ofRunOn: levels, by: stored.run.user, receivedAt: $0) } != nil
     }
 

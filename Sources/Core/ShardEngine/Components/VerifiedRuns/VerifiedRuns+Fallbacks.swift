@@ -307,7 +307,8 @@ extension VerifiedRuns {
 extension Leaderboard {
     /// Whether a re-ranking would have taken a waiting run out, had it been entered.
     func isExcluded(_ stored: StoredRun) -> Bool {
-        guard let arrival = stored.queuedAt else { return false }
+        let arrival = (stored.run.isRanked ? nil : stored.queuedAt) ?? form.definition.realTime(of: stored.run.at)
+        if let cutoff = excludedUntil(stored.run.user), arrival <= cutoff { return true }
         var event = ReplayedEvent(user: stored.run.user, order: 0, arrivedAt: arrival)
         (event.score, event.at, event.build) = (stored.run.score, stored.run.at, stored.run.build)
         return scoring.excludes(event)

@@ -4,9 +4,9 @@ import ShardModel
 // Scores that are dated in the past. `docs/decisions/0003` has the rules.
 extension Leaderboard {
     /// Limits the time of a score from a player's device. Returns the seasons that it is late for, encoded.
-    func limitTime(of operation: inout SubmissionOperation, toSecondsAgo seconds: Int, now: Timestamp) -> [UInt8] {
+    func limitTime(of operation: inout SubmissionOperation, to earliest: Timestamp, now: Timestamp) -> [UInt8] {
         let claimed = operation.at
-        operation.at = max(claimed, now.advanced(by: .seconds(-seconds)))
+        operation.at = max(claimed, earliest)
         if claimed == operation.at, areSeasonsLive(at: claimed, now: now) { return [] }
         let late = lateSeasons(claimed: claimed, granted: operation.at) { isLive($0, of: $1, now: now) }
         return claimed == operation.at ? late : late + Submission.deviceTime(claimed)

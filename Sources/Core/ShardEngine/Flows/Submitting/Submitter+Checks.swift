@@ -28,7 +28,10 @@ extension Submitter {
             attributes: operation.attributes, allowingUnlisted: !passage.isChecked, allowingAnyLevel: hasTicket)
         guard leaderboard.form.hasLevels, passage.isChecked else { return }
         if origin.offlineSecondsMax != nil, !hasTicket { try leaderboard.checkLevelsForPlayers(operation.attributes) }
-        try shard.levels.admit(operation, to: leaderboard, at: record.time) { [at = operation.at] in
+        // The ticket's own time says whether the run began before a clear, whatever the device's clock does.
+        var dated = operation
+        if hasTicket { dated.at = .never }
+        try shard.levels.admit(dated, to: leaderboard, at: record.time) { [at = operation.at] in
             hasTicket || leaderboard.stillCounts($0, at: at)
         }
         shard.dimensionValues.makeRoom(for: operation.attributes, in: leaderboard, into: &record)

@@ -66,7 +66,7 @@ package struct Submitter {
         var operation = try resolve(submission, in: bytes, for: leaderboard, from: origin, passage, now: now)
         let hasTicket = !submission.ticket.isEmpty
         try checkDimensions(of: operation, in: leaderboard, from: origin, hasTicket: hasTicket, passage, &record)
-        if operation.at < now, origin.offlineSecondsMax != nil, passage.isChecked {
+        if operation.at < now, origin.offlineSecondsMax != nil, passage.isChecked, !hasTicket {
             try checkClear(before: operation, in: leaderboard)
         }
         try checkIsNew(&operation, key: key, isDated: submission.at != nil, in: leaderboard, passage)
@@ -75,7 +75,7 @@ package struct Submitter {
         let isRun = isRun(operation, ticket: text, in: leaderboard)
         let ticket = isRun ? try checkTicket(text, of: &operation, in: leaderboard, from: origin, passage, record) : nil
         operation.hasAdmittedBuild = ticket?.hasBuild == true
-        let lateSeasons = limitTime(of: &operation, from: origin, in: leaderboard, now: now)
+        let lateSeasons = limitTime(of: &operation, from: origin, ticket, in: leaderboard, now: now)
         try lateSeasons.withBytes { lateSeasons throws(Refusal) in
             operation.lateSeasons = lateSeasons
             let isVerified = isRun && needsVerifier(operation, ticket: text, in: leaderboard, from: origin, passage)
@@ -124,10 +124,13 @@ package struct Submitter {
     /// Returns the seasons that a score from a player's device is late for, encoded.
     @inline(__always)
     private func limitTime(
-        of operation: inout SubmissionOperation, from origin: Origin, in leaderboard: Leaderboard, now: Timestamp
+        of operation: inout SubmissionOperation, from origin: Origin, _ ticket: Ticket?, in leaderboard: Leaderboard,
+        now: Timestamp
     ) -> [UInt8] {
         guard let seconds = origin.offlineSecondsMax, operation.at < now, !leaderboard.isPlainSet else { return [] }
-        return leaderboard.limitTime(of: &operation, toSecondsAgo: seconds, now: now)
+        // A ticket vouches for its season, however long its grace period is.
+        let earliest = min(now.advanced(by: .seconds(-seconds)), ticket?.lastInstant ?? .never)
+        return leaderboard.limitTime(of: &operation, to: earliest, now: now)
     }
 
     /// Forecasts what a run would change, and so whether it must wait for its verdict.

@@ -47,7 +47,8 @@ extension Verifying {
     ) {
         var stored = decided
         (stored.run.reason, stored.run.decidedAt) = (nil, nil)
-        // Its rejection has taken its entries out.
+        // Its rejection has taken its entries out, and left the dimensions that it had set.
+        if stored.run.isRanked { stored.formerValues = stored.run.attributes.map(\.value) }
         (stored.run.isRanked, stored.run.isDecidedByModerator) = (false, false)
         shard.runs.enqueue(stored, for: verifier, in: whole, &record)
         result.count += 1

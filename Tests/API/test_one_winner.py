@@ -49,10 +49,11 @@ class OneWinner(DisplayTest):
         self.assertEqual(self.post(f"{HOME}/define?template={template}", {"id": template} | tracks), 303)
         self.game = self.do("GET", self.path)
         self.levels = [each["name"] for each in self.game["dimensions"] if isinstance(each, dict) and each["of"] == "run"]
+        self.day = self.game.get("runs", {}).get("dimension")
         self.clock(3, "10:00")
         main = self.do("GET", f"{self.path}/top?window=weekly&ranking=main")["ranking"]
         self.rewards = self.game.get("rewards") or [{"name": "champion", "rank": 1, "ranking": main}]
-        self.patch(windows=[self.game["windows"][0] | {"grace": 3600}], rewards=self.rewards,
+        self.patch(windows=[window | {"grace": 3600} for window in self.game["windows"]], rewards=self.rewards,
                    runs={"verify": {"by": "server", "top": "all"}})
         self.post(f"{HOME}/leaderboards/{template}", {"do": "publish"})
 
@@ -65,6 +66,10 @@ class OneWinner(DisplayTest):
     def attempts(self, user, strength):
         """A stronger player is better on every level. The decoy has the best single score, and loses."""
         clan = {rule["dimension"]: PLAYERS[user] for rule in self.game.get("groups", [])}
+        if self.day:  # The decoy wins Saturday, and a ticket is for Sunday.
+            for weekday in [5] if user == "decoy" else [4, 6]:
+                yield {"score": 45 if user == "decoy" else strength, "dimensions": {self.day: f"2031-03-{self.monday + weekday:02}"}}
+            return
         if not self.levels:
             yield {"score": (45 if clan else 1) if user == "decoy" else strength, "dimensions": clan}
         for level in ["sprint"] * bool(self.levels) if user == "decoy" else ["alps", "bay"] * bool(self.levels):
@@ -75,6 +80,7 @@ class OneWinner(DisplayTest):
             self.do("POST", "/v1/scores/update", {"leaderboard": self.board, "user": user, **attempt, **more})
 
     def play_week(self, monday, twist, winner):
+        self.monday = monday
         self.clock(monday, "12:00")
         self.patch(rewards=self.rewards)
         for user, strength in {"decoy": 0, "eve": 5, "dee": 20, "bob": 25, "cid": 30, "ann": 40}.items():
@@ -93,7 +99,8 @@ class OneWinner(DisplayTest):
         self.clock(monday + 7, "00:10")
         self.patch(rewards=[{"name": "next-week", "percent": 100}])
         if self.levels:
-            self.assertEqual(self.ask("POST", f"{self.path}/levels/alps/clear")["code"], "season_not_final")
+            level = f"2031-03-{monday + 6:02}" if self.day else "alps"
+            self.assertEqual(self.ask("POST", f"{self.path}/levels/{level}/clear")["code"], "season_not_final")
 
     def late_score(self, monday):
         self.monday_morning(monday)
@@ -103,7 +110,7 @@ class OneWinner(DisplayTest):
             self.play("cid", 200, at=f"2031-03-{monday + 6:02}T23:55:00Z")
 
     def waiting_run(self, monday):
-        for attempt in self.attempts("eve", 500):
+        for attempt in list(self.attempts("eve", 500))[bool(self.day):]:
             ticket = self.do("POST", f"{self.path}/runs", {"user": "eve", "dimensions": attempt["dimensions"]})["ticket"]
             self.do("POST", f"{self.path}/clock?seconds=120")
             self.do("POST", "/v1/scores/update", {"leaderboard": self.board, "user": "eve", "run": ticket, **attempt})
@@ -134,7 +141,8 @@ class OneWinner(DisplayTest):
 
     def crawl(self, season):
         """The pages that are about this leaderboard's main ranking in a season, or in the running one."""
-        start = f"{HOME}/leaderboards/{self.board}" + (f"?window=weekly&season={season}" if season else "")
+        is_first = self.game["windows"][0]["name"] == "weekly"
+        start = f"{HOME}/leaderboards/{self.board}" + (f"?window=weekly&season={season}" if season else "" if is_first else "?window=weekly")
         pages, queue = {}, [start]
         while queue:
             address = queue.pop()

@@ -78,6 +78,21 @@ class RunQueue(Stage):
         self.shows(f"{HOME}/player?user=bob", "Rejected", "&lt;i&gt;Spliced")
         self.shows(QUEUE, "No runs here")
 
+    def test_today_reports_a_rejected_build_until_its_runs_are_checked_again(self) -> None:
+        self.create("race", {"runs": {"verify": {"by": "server"}}})
+        runs = []
+        for user in ("ann", "bob", "cid"):
+            self.assertNotIn("Most runs", self.shows(HOME))
+            runs.append(self.play(user, 9, build="<b>2"))
+            self.ask("POST", f"/v1/leaderboards/race/runs/{runs[-1]}/verdict", {"verdict": "reject"})
+        self.shows(HOME, "Most runs of a build are rejected", "3 of the last 3 runs", "&lt;b&gt;2")
+        self.assertEqual(self.moderator.post(QUEUE, do="reopen", to="soon").status, 422)
+        self.shows(self.moderator.post(QUEUE, do="reopen", run=runs[0]).headers["location"], "1 run reopened.", "Needs review")
+        self.moderator.post(QUEUE, do="reject", run=runs[0], reason="Spliced")
+        self.shows(f"{QUEUE}?state=rejected", "Check runs again")
+        self.shows(self.moderator.post(QUEUE, do="reopen", build="<b>2").headers["location"], "2 runs reopened.")
+        self.assertNotIn("Most runs", self.shows(HOME))
+
     def test_runs_wait_for_a_missing_failing_or_paused_verifier(self) -> None:
         self.create("race", {"runs": {"verify": {"by": "server"}}})
         self.shows(QUEUE, "No verifier is connected")

@@ -14,7 +14,7 @@ from playwright.sync_api import sync_playwright
 from processes import run
 from waiting import PATIENCE, eventually
 
-TEMPLATES = {"time-trial": "time-trial", "weekly-league": "league", "clan-war": "clan-war"}
+TEMPLATES = {"time-trial": "time-trial", "weekly-league": "league", "clan-war": "clan-war", "daily-challenge": "daily"}
 TRACKS = {"time-trial": {"dimensions-0-values": "oval, alps"}}
 PACE = {"rule": "pace", "scores": 2000, "seconds": 86400, "then": "hide"}
 FENCES = {"JavaScript": "javascript", "Godot": "gdscript", "Unity": "csharp", "Swift": "swift", "Python": "python"}
@@ -118,17 +118,25 @@ class Templates(AccountPagesTest):
         url = f"http://127.0.0.1:{self.owner.port}"
         context.add_cookies([{"name": name, "value": value, "url": url} for name, value in self.owner.cookies.items()])
         dashboard, game = context.new_page(), context.new_page()
-        for (template, board), best in zip(TEMPLATES.items(), ("4:00", "10000", "50"), strict=True):
+        for (template, board), best in zip(TEMPLATES.items(), ("4:00", "10000", "50", "10000"), strict=True):
             self.define(template, believable=best)
             dashboard.goto(f"{url}{self.home}/start?leaderboard={board}")
             self.assertEqual([paste(dashboard, game)["rank"] for _ in range(2)], [1, 1])
         self.assertEqual(self.visible("time-trial", "dimension=track:alps"), [360_000])
         self.assertEqual(self.visible("league", "dimension=cohort:1"), [240])
         self.assertEqual(self.read("clan-war/groups/example")["score"], 50)
+        self.assertEqual([each["scores"] for each in self.read("daily/top?window=weekly&ranking=main")["entries"]], [[120, 1]])
+
+    def test_a_daily_challenge_can_have_one_attempt(self) -> None:
+        self.define("daily-challenge", **{"runs-0-single": "yes"})
+        made = self.read("daily")
+        self.assertEqual((made["tournament"]["attempts"], made["runs"]["attempt"], made["runs"]["recordings"]), (1, "start", "after_season"))
+        self.owner.submit(f"{self.home}/leaderboards/daily/definition", title="Puzzle")
+        self.assertEqual([self.read("daily")[name] for name in ("title", "runs", "tournament")], ["Puzzle", made["runs"], made["tournament"]])
 
     def test_the_code_for_unity_and_python_fits_a_demanding_definition(self) -> None:
         self.ask("POST", "/v1/leaderboards", PICKY | {"id": "race", "windows": [{"name": "weekly", "every": "week"}],
-                                                      "tournament": {"join_required": True}})
+                                                      "tournament": {"join_required": True}, "runs": {"required": True, "penalty_seconds": 86400}})
         code = snippets(self.owner.get(self.home).text)
         # Plain .NET has the same client.
         csharp = code["Unity"].replace("UnityEngine", "System").replace("Debug.Log", "Console.WriteLine")

@@ -276,6 +276,16 @@ class Push(MailTest):
         self.restore("--as-copy")
         pull("bob")
 
+    def test_owners_hear_once_that_most_runs_are_rejected(self) -> None:
+        self.administer("POST", "/tenants/default/members", email=OWNER, role="owner")
+        for user in ("ann", "bob", "cid", "dee"):
+            self.ask("POST", f"{BOARD}/runs/{self.play(user, build='evil.example')['id']}/verdict", {"verdict": "reject"})
+            self.node.catch_up("runs", "deliveries")
+        text = self.box.take(OWNER, "are being rejected").text
+        self.assertRegex(text, r"(?s)race, your verifier has rejected 3 of the last 3 runs.*/race/runs\?state=rejected")
+        self.assertNotIn("evil", text)
+        self.assert_no_more_mail()
+
     def test_owners_hear_once_of_a_missing_paused_or_failing_verifier(self) -> None:
         self.administer("POST", "/tenants/default/members", email=OWNER, role="owner")
         clock = MovableClock(self.folder)

@@ -214,6 +214,7 @@ extension Route: CustomTestStringConvertible {
         Row(
             method: .post, path: "/v1/leaderboards/race/runs/run_0000000000000001/verdict", needs: .admin,
             body: #"{"verdict":"accept"}"#, success: 404),
+        Row(method: .post, path: "/v1/leaderboards/race/runs/reopen", needs: .admin, body: "{}", success: 404),
         Row(method: .get, path: "/v1/leaderboards/race/groups", needs: .read, success: 404),
         Row(method: .get, path: "/v1/leaderboards/race/groups/a", needs: .read, success: 404),
         Row(method: .put, path: "/v1/leaderboards/race/memberships/ann?group=a", needs: .write, success: 404),

@@ -148,7 +148,7 @@ extension FakeService {
             answer = Positioned(answers.compactMap { try? $0.outcome.get() }, at: answers[0].position)
         case is TournamentRequest, is ClaimRequest, is ClaimUpgradeRequest, is ConfirmationRequest,
             is MembershipRequest, is LevelSettingsRequest, is LevelClearRequest, is LevelEntriesRequest,
-            is StartRunRequest, is AdjustmentRequest, is AdjustmentRemoval:
+            is StartRunRequest, is ReopeningRequest, is AdjustmentRequest, is AdjustmentRemoval:
             throw await noContest(in: change.key)
         default: preconditionFailure("the stand-in does not know \(Change.self)")
         }

@@ -87,7 +87,7 @@ class World:
             request.target = request.target.replace("/ann/", f"/{self.guest['user']}/")
         elif name in ("listSourceGuests", "moderateSource"):
             request.target = request.target.replace("/ann/", f"/{self.guest['user']}/")
-        elif name in ("startRun", "listRuns", "getRun", "getRunAttachment", "decideRun"):
+        elif name in ("startRun", "listRuns", "getRun", "getRunAttachment", "decideRun", "reopenRuns"):
             request.target = request.target.replace("/cup/", "/proofs/")
         elif name in ("addAdjustment", "removeAdjustment", "undoLevelClear"):
             request.target = request.target.replace("/cup/", "/laps/")

@@ -47,6 +47,7 @@ SAME_AS = {
     "do=drop-replay": "dropReplay", "do=undo-replay": "undoReplay", "do=confirm-result": "confirmResult", "do=release": "releaseSets",
     r"POST /p/\*/review|do=(keep|reopen)": "decideReview", r"POST /p/\*/deleted|do=undelete": "undeleteLeaderboard",
     "do=remove": "admin removeMember", r"POST /p/\*/leaderboards/\*/runs|do=(accept|reject)": "decideRun",
+    r"POST /p/\*/leaderboards/\*/runs do=reopen": "reopenRuns",
     r"POST /p/\*/leaderboards/\*/clear|do=clear": "clearLeaderboard", "do=undo-clear": "undoClear", "do=purge-copy": "purgeLeaderboard",
     "do=show": "showUser", "do=unblock": "unblockUser", "do=source": "moderateSource", "do=sign-out": "signOutDevice",
     r"POST /p/\*/leaderboards/\*/level": "setLevel", r"POST /p/\*/leaderboards/\*/adjustments": "addAdjustment",

@@ -185,6 +185,10 @@ class Repetition:
                 known |= {"points": 1, "reason": fresh(150)}
             case "listRuns" | "getRun" | "getRunAttachment":
                 known["run"] = tenant.once(("run", self.user), partial(play, self.board, tenant, self.user))
+            case "reopenRuns":
+                rejected = play(self.board, tenant)
+                tenant.require("POST", f"/v1/leaderboards/{self.board}/runs/{rejected}/verdict", {"verdict": "reject"})
+                extra = {BODY: {"run": rejected}}
             case "decideRun":
                 known |= {"run": play(self.board, tenant), "verdict": "accept"}
             case "setName":

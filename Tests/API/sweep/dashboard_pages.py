@@ -111,7 +111,7 @@ class DashboardPages:
                 *(f"do={action}" for action in ACTIONS if action not in ACCOUNT_ACTIONS | CLUSTER_ACTIONS | STRIPE_ACTIONS | CLAIM_ACTIONS)]
 
     def sweep_runs(self) -> None:
-        """Each verdict is final, so it gets a run of its own."""
+        """Each verdict gets a run of its own."""
         self.project.require("POST", "/v1/leaderboards", {"id": "moderated", "runs": {"verify": {"by": "moderator"}}})
         queue = f"{self.home}/leaderboards/moderated/runs"
         for action in ("accept", "reject"):
@@ -119,6 +119,8 @@ class DashboardPages:
             run = self.node.public.require(token(action, project=self.project.id), "POST", "/v1/scores/update", score)["run"]
             self.crawl([link(f"{queue}/attachment?run={run}")])
             self.submit(Form("POST", queue, {"do": action, "run": run, "reason": "Spliced", "place": "state=review"}))
+        for selection in ({"run": run}, {"build": "1.5", "from": "2031-03-03", "to": "2031-03-09"}):
+            self.submit(Form("POST", queue, {"do": "reopen", "place": "state=rejected", **selection}))
         self.project.require("DELETE", "/v1/leaderboards/moderated")
 
     def sweep_adjustments(self) -> None:

@@ -219,7 +219,7 @@ class PublicRoutes:
                 self.project.node.public.send(request, bearer(self.project.key))
             case "getAttachment":
                 self.project.ask("POST", "/v1/scores/update", score | {"score": 31, "attachment": "Z2hvc3Q="})
-            case "listRuns" | "getRun" | "getRunAttachment" | "decideRun":
+            case "listRuns" | "getRun" | "getRunAttachment" | "decideRun" | "reopenRuns":
                 known |= {"run": board.make_run(PLAYER) or "run_0123456789abcdef", "verdict": "accept"}
             case "undoReplay":
                 self.project.ask("POST", f"{board.path}/replays/{known['replay']()}/adopt")

@@ -228,6 +228,7 @@ struct MessageTests {
                 "levels", "set-level", "clear-level", "level-entries", "adjustments", "adjust", "remove-adjustment",
                 "clear", "cleared-copies",
                 "runs", "run-state", "run-attachment", "export-run", "decide-run", "run-backlogs", "start-run",
+                "session-start-run", "reopen-runs", "run-health",
                 "companions", "rank-companions", "inbox", "inbox-read", "session-inbox-read",
                 "absences", "restore-step", "list-self-erasure", "erased-places",
                 "attachment", "player-attachment", "export-attachment",

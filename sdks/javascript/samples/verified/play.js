@@ -17,7 +17,7 @@ const complain = error => say(`That didn’t work. ${error.detail ?? error.messa
 let input = 0, round = 0
 
 async function play() {
-  const { ticket, seed } = await board.startRun(laurel.user)
+  const { ticket, seed } = await board.startRun(laurel.user, { build: BUILD })
   const game = new Glide(seed)
   const attachment = await record(game)
   const score = game.score + (element('cheat').checked ? 10_000 : 0)

@@ -113,7 +113,7 @@ export interface Leaderboard extends core.Leaderboard, StatisticsCalls, ContestC
   /** Resolves when the score is durable. */
   submit(user: string, score: Scores, details?: Details & RequestOptions): Promise<Place>
   describe(options?: Abortable): Promise<Definition>
-  /** Null if the user has no entry, or the entry has no attachment. */
+  /** Null if the user has no entry, or the entry has no attachment. Fails with `recording_withheld` while its seed is in play. */
   attachment(user: string, query?: Omit<Selection, 'maxAgeMs'>): Promise<Uint8Array | null>
 }
 
@@ -130,6 +130,8 @@ export interface Definition {
     points?: number[]
     /** Only this many of a player's levels count. */
     best?: number
+    /** If false, a sum ranks by its total alone. Absent if true. */
+    levelsFirst?: boolean
     /** The levels that count differently. */
     levels?: { value: string; weight?: number; points?: number[] }[]
   } | null
@@ -142,8 +144,17 @@ export interface Definition {
     seed: 'fresh' | 'season'
     window?: string
     ticketSeconds: number
+    /** With `after_season`, other players can't read a recording while its seed is in play. Absent if `public`. */
+    recordings?: 'public' | 'after_season'
+    /** When a run uses one of a tournament's attempts. Absent if `score`. */
+    attempt?: 'score' | 'start'
+    /** The run dimension whose value is the season of the seed. */
+    dimension?: string
+    /** How far a time may exceed the age of its ticket. Absent if 0. */
+    penaltySeconds?: number
     verify?: { by: 'server' | 'moderator'; top: number | 'all'; waitSeconds: number }
   }
+  expire?: { idleDays?: number | null; seasonsKept?: number | null; attachmentDays?: number | null } | null
   entryCount: number
   [field: string]: unknown
 }

@@ -138,6 +138,10 @@ export interface Entry extends ProfileFields {
   /** Such as `1:23.456`, if a column has a format or unit. */
   display?: string
   attachmentBytes?: number
+  /** The seed with which the attachment was played. Absent while the recording is withheld. */
+  seed?: string
+  /** The build with which it was played, on a leaderboard with `runs`. */
+  build?: string
   /** The first of `scores`. */
   score: Score
   scores: Score[]
@@ -162,7 +166,7 @@ export interface Page {
 export interface Place {
   /** False if the entry was as good or better, or if the score is pending. */
   accepted: boolean
-  /** The score waits for a verdict. `score` is then the submitted one, and `rank` the rank that it would get. */
+  /** The score waits for a verdict. `score` is then the submitted one, and all ranks are those that it would get. */
   pending?: boolean
   /** The ID of the pending run. */
   run?: string

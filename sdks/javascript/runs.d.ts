@@ -1,5 +1,5 @@
 import * as social from './social.js'
-import { Abortable, OnError, Options, Paged, Paging, Queue, QueueOptions, Score } from './social.js'
+import { Abortable, LevelPlace, OnError, Options, Paged, Paging, Queue, QueueOptions, Score, WindowPlace } from './social.js'
 
 export * from './social.js'
 
@@ -20,13 +20,16 @@ export interface Leaderboard extends social.Leaderboard {
   run(id: string, options?: Abortable): Promise<RecordedRun>
   /** Null if the run has no attachment. */
   runAttachment(id: string, options?: Abortable): Promise<Uint8Array | null>
-  /** The player can read the reason. Contradicting a final verdict fails with `run_decided`. */
+  /** The player can read the reason. Contradicting a verdict fails with `run_decided`, until the run is reopened. */
   decideRun(id: string, verdict: RunVerdict, reason?: string, options?: Abortable): Promise<RecordedRun>
+  /** Lets rejected and expired runs wait for a verdict again, by default all. If the response is lost, call it again. */
+  reopenRuns(selection?: RunSelection): Promise<ReopenedRuns>
   /**
    * Reads all of a player's runs now, whenever a score of this client becomes pending, and at growing intervals while one waits.
    * Returns a function that stops. An error that ends it goes to `onError`, by default `console.warn`.
+   * With `watchFailed`, it also polls while the newest run is rejected or expired, because that may be reopened.
    */
-  liveRuns(user: string, onRuns: (runs: RecordedRun[]) => void, onError?: OnError): () => void
+  liveRuns(user: string, onRuns: (runs: LiveRun[]) => void, onError?: OnError, options?: { watchFailed?: boolean }): () => void
 
   /** The bonus and penalty points of the standings, oldest first. This and the next two calls need the `admin` scope. */
   adjustments(query?: AdjustmentQuery): Promise<Paged & { adjustments: Adjustment[]; total: number }>
@@ -70,11 +73,34 @@ export interface RunQuery extends Abortable {
   cursor?: string | null
 }
 
+export interface RunSelection extends Abortable {
+  /** A run's ID. */
+  run?: string
+  build?: string
+  /** Only scores from this time on. */
+  from?: Date
+  /** Only scores before this time. */
+  until?: Date
+  /** Who decides them. By default the leaderboard's verifier. */
+  by?: 'server' | 'moderator'
+}
+
+export interface ReopenedRuns {
+  reopened: number
+  /** How many of them can't count in one of their seasons, because it has closed. */
+  late: number
+}
+
 export interface RunTicket {
   ticket: string
   /** 32 hex digits. */
   seed: string
   expiresAt: string
+}
+
+export interface LiveRun extends RecordedRun {
+  /** An earlier read with this leaderboard object found it rejected or expired, and it no longer is. */
+  reopened: boolean
 }
 
 export interface RecordedRun {
@@ -99,4 +125,7 @@ export interface RecordedRun {
   expiresAt?: string
   reason?: string
   decidedAt?: string
+  /** As in a `Place`. Until the run is accepted, the ranks are those that it would have had on arrival. */
+  windows: WindowPlace[]
+  levels: LevelPlace[]
 }

@@ -41,6 +41,9 @@ export class Laurel extends internals.Laurel {
 class Leaderboard extends internals.Leaderboard {
   #laurel
   #watchers
+  // The runs that `liveRuns` has seen rejected or expired.
+  /** @type {Set<string>} */
+  #failed = new Set()
 
   /** @param {Laurel} laurel @param {string} id @param {Watchers} watchers */
   constructor(laurel, id, watchers) {
@@ -77,8 +80,13 @@ class Leaderboard extends internals.Leaderboard {
     return runOf(await this.#call(`/${segment(id)}/verdict`, 'state', options, { verdict, reason }))
   }
 
-  /** @param {string} user @param {(runs: RecordedRun[]) => void} onRuns @param {(error: any) => void} onError */
-  liveRuns(user, onRuns, onError = console.warn) {
+  /** @param {Fields} selection */
+  async reopenRuns({ signal, ...selection } = {}) {
+    return this.#call('/reopen', 'reopened', { signal, isRepeatable: false }, selection)
+  }
+
+  /** @param {string} user @param {(runs: import('./runs.js').LiveRun[]) => void} onRuns @param {(error: any) => void} onError */
+  liveRuns(user, onRuns, onError = console.warn, { watchFailed = false } = {}) {
     let work = new AbortController()
     const read = async (pauseMs = 1000) => {
       work.abort()
@@ -87,8 +95,9 @@ class Leaderboard extends internals.Leaderboard {
       try {
         const runs = await this.#allRuns(user, signal)
         if (signal.aborted) return
-        onRuns(runs)
-        if (signal.aborted || !runs.some(run => run.state === 'pending' || run.state === 'review')) return
+        for (const run of runs.filter(hasFailed)) this.#failed.add(run.id)
+        onRuns(runs.map(run => ({ ...run, reopened: this.#failed.has(run.id) && !hasFailed(run) })))
+        if (signal.aborted || !(runs.some(isWaiting) || (watchFailed && hasFailed(runs.at(-1))))) return
       } catch (/** @type {any} */ error) {
         if (signal.aborted) return
         if (!isPassing(error) && error.code !== 'bad_answer') {
@@ -143,14 +152,19 @@ class Leaderboard extends internals.Leaderboard {
 
   // A key allows retries, which are safe for tickets and verdicts. The required field tells Laurel's JSON from a proxy's.
   /** @param {string} route @param {string} required @param {Fields} options @param {Fields} [body] */
-  async #call(route, required, { signal }, body) {
+  async #call(route, required, { signal, isRepeatable = true }, body) {
     const path = `/v1/leaderboards/${segment(this.id)}/runs${route}`
-    const json = await this.#laurel.request(body ? 'POST' : 'GET', path, body, { signal, key: body && randomKey() })
-    if (!json?.[required]) throw new LaurelError('bad_answer', "The answer isn't from Laurel.")
+    const json = await this.#laurel.request(body ? 'POST' : 'GET', path, body, { signal, key: body && isRepeatable ? randomKey() : undefined })
+    if (json?.[required] === undefined) throw new LaurelError('bad_answer', "The answer isn't from Laurel.")
     return json
   }
 }
 
+/** @param {RecordedRun} run */
+const isWaiting = run => run.state === 'pending' || run.state === 'review'
+/** @param {RecordedRun} [run] */
+const hasFailed = run => run?.state === 'rejected' || run?.state === 'expired'
+
 // The names of dimensions are the game's own.
 /** @param {Fields} json */
-const runOf = ({ dimensions, ...rest }) => ({ ...convert(rest), dimensions: dimensions ?? {} })
+const runOf = ({ dimensions, ...rest }) => ({ windows: [], levels: [], ...convert(rest), dimensions: dimensions ?? {} })

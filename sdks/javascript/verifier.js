@@ -100,7 +100,7 @@ async function decide(body, check) {
 function runOf(data) {
   try {
     const { dimensions = {}, attachment = '', ...rest } = data
-    if (rest.id) return { ...convert(rest), dimensions, attachment: fromBase64(attachment) }
+    if (rest.id) return { windows: [], levels: [], ...convert(rest), dimensions, attachment: fromBase64(attachment) }
   } catch {
     // Refused below.
   }

@@ -325,9 +325,6 @@ Verified runs:
     python: recording = laurel.leaderboard("glide").run_attachment("RUN_ID")
     csharp: var recording = await laurel.Leaderboard("glide").RunAttachmentAsync("RUN_ID");
     swift: let recording = try await laurel.leaderboard("glide").runAttachment("RUN_ID")
-  reopenRuns:
-    id: glide
-    body: {build: "1.5"}
   decideRun:
     id: glide
     body: {verdict: reject, reason: The video is cut.}
@@ -335,6 +332,13 @@ Verified runs:
     python: laurel.leaderboard("glide").decide_run("RUN_ID", "reject", "The video is cut.")
     csharp: await laurel.Leaderboard("glide").DecideRunAsync("RUN_ID", RunVerdict.Reject, "The video is cut.");
     swift: 'try await laurel.leaderboard("glide").decideRun("RUN_ID", .reject, reason: "The video is cut.")'
+  reopenRuns:
+    id: glide
+    body: {build: "1.5"}
+    javascript: "const { reopened } = await laurel.leaderboard('glide').reopenRuns({ build: '1.5' })"
+    python: print(laurel.leaderboard("glide").reopen_runs(build="1.5").reopened)
+    csharp: 'Console.WriteLine((await laurel.Leaderboard("glide").ReopenRunsAsync(build: "1.5")).Reopened);'
+    swift: 'print(try await laurel.leaderboard("glide").reopenRuns(build: "1.5").reopened)'
 Events:
   listEvents:
     query: type=leader.changed

@@ -66,6 +66,11 @@ func perform(step: Dictionary) -> Variant:
 		"start_run": return await board.start_run(details)
 		"run", "run_attachment": return await board.call(step["call"], step.id)
 		"decide_run": return await board.decide_run(step.id, step.verdict, step.get("reason", ""))
+		"reopen_runs":
+			var selection := pick(step, ["run", "build", "by"])
+			for bound: String in pick(step, ["from", "until"]):
+				selection[bound] = step[bound] / 1000.0
+			return await board.reopen_runs(selection)
 		"describe": return await board.describe()
 		"result", "rewards", "winners": return await board.call(step["call"], step.window, query)
 		"claim_all": return await board.claim_all(step.window, step.season, step.get("key", ""), user)
@@ -131,19 +136,21 @@ func describe(kind: String, it: Variant) -> Dictionary:
 		"submit":
 			return fields(it, ["rank", "previous_rank", "run"]).merged({
 				"score": Wire.text_of(it.scores), "previous_score": Wire.text_of(it.previous_scores), "accepted": it.accepted,
-				"replayed": it.replayed, "pending": it.pending, "windows": it.windows.map(line.bind(["window", "season", "rank"])),
-			})
+				"replayed": it.replayed, "pending": it.pending,
+			}).merged(outcomes(it))
 		"together": return {"ranks": column(it, "rank")}
 		"sign_in_twice": return {"users": column(it, "user")}
 		"batch", "atomic":
 			return {"results": it.results.map(func(each: LaurelPlace) -> String: return each.error.code if each.error else str(each.score))}
 		"rank":
-			var entry := fields(it, ["metadata", "percentile", "name", "display", "attachment_bytes", "ranking"])
+			var entry := fields(it, ["metadata", "percentile", "name", "display", "attachment_bytes", "ranking", "seed", "build"])
 			return entry.merged({"entry": row(it), "at": roundi(it.updated_at * 1000)})
 		"ranks": return {"entries": it.entries.map(row), "not_found": it.not_found, "relative": column(it.entries, "relative_rank")}
 		"start_run": return fields(it, ["ticket", "seed"])
 		"runs": return {"runs": column(it.runs, "id"), "cursor": or_null(it.next_cursor)}
-		"run", "decide_run": return fields(it, ["seed", "reason", "dimensions"]).merged({"run": line(it, ["user", "scores", "state"])})
+		"run", "decide_run":
+			return fields(it, ["seed", "reason", "dimensions", "build"]).merged({"run": line(it, ["user", "scores", "state"])}).merged(outcomes(it))
+		"reopen_runs": return {"reopened": it.reopened, "late": it.late}
 		"attachment", "run_attachment": return {"attachment": Marshalls.raw_to_base64(it.bytes)} if it.bytes else {}
 		"describe": return {"title": it.title}
 		"result":
@@ -212,6 +219,12 @@ func rows(it: LaurelPage) -> Dictionary:
 	return {
 		"entries": it.entries.map(row), "me": row(it.me), "total": it.total, "ranking": or_null(it.ranking),
 		"members": column(it.entries, "members"),
+	}
+
+
+func outcomes(it: LaurelScored) -> Dictionary:
+	return {
+		"windows": it.windows.map(line.bind(["window", "season", "rank"])), "levels": it.levels.map(line.bind(["dimension", "value", "rank"])),
 	}
 
 

@@ -124,7 +124,7 @@ static class Driver
                     ["rank"] = place.Rank, ["previous_rank"] = place.PreviousRank, ["score"] = string.Join(",", place.Scores),
                     ["previous_score"] = string.Join(",", place.PreviousScores), ["accepted"] = place.Accepted, ["replayed"] = place.Replayed,
                     ["pending"] = place.Pending, ["run"] = place.Run,
-                    ["windows"] = place.Windows.Select(each => $"{each.Window} {each.Season} {each.Rank}"),
+                    ["windows"] = place.Windows.Select(InWindow), ["levels"] = place.Levels.Select(OnLevel),
                 };
             case "top": return Rows(page = await board.TopAsync(limit, step.At<long?>("from_rank") ?? 1, user, ranking));
             case "around": return Rows(page = await board.AroundAsync(user, 1, ranking));
@@ -137,6 +137,7 @@ static class Driver
                     ["entry"] = Row(entry), ["ranking"] = entry?.Ranking, ["metadata"] = entry?.Metadata, ["percentile"] = entry?.Percentile,
                     ["at"] = entry?.UpdatedAt?.ToUnixTimeMilliseconds(),
                     ["name"] = entry?.Name, ["display"] = entry?.Display, ["attachment_bytes"] = entry?.AttachmentBytes,
+                    ["seed"] = entry?.Seed, ["build"] = entry?.Build,
                 };
             case "ranks":
                 var users = step.At<List<object>>("users").Cast<string>();
@@ -179,6 +180,9 @@ static class Driver
             case "decide_run":
                 var verdict = (RunVerdict)Enum.Parse(typeof(RunVerdict), step.At<string>("verdict"), true);
                 return Judged(await board.DecideRunAsync(step.At<string>("id"), verdict, step.At<string>("reason")));
+            case "reopen_runs":
+                var reopened = await board.ReopenRunsAsync(details.Run, details.Build, Time(step, "from"), Time(step, "until"), step.At<string>("by"));
+                return new Document { ["reopened"] = reopened.Reopened, ["late"] = reopened.Late };
             case "together":
                 var places = await Task.WhenAll(Enumerable.Range(0, 5).Select(_ => board.SubmitAsync(user, 1)));
                 return new Document { ["ranks"] = places.Select(each => each.Rank) };
@@ -257,8 +261,16 @@ static class Driver
 
     static Document One(string name, object value) => new Document { [name] = value };
     static Document Named(PlayerProfile player) => new Document { ["user"] = player.User, ["name"] = player.Name };
-    static Document Judged(RecordedRun run) =>
-        new Document { ["run"] = $"{run.User} {run.Score} {run.State}", ["seed"] = run.Seed, ["reason"] = run.Reason, ["dimensions"] = run.Dimensions };
+    static Document Judged(RecordedRun run) => new Document
+    {
+        ["run"] = $"{run.User} {run.Score} {run.State}", ["seed"] = run.Seed, ["reason"] = run.Reason, ["dimensions"] = run.Dimensions,
+        ["build"] = run.Build, ["windows"] = run.Windows.Select(InWindow), ["levels"] = run.Levels.Select(OnLevel),
+    };
+
+    static string InWindow(WindowPlace each) => $"{each.Window} {each.Season} {each.Rank}";
+    static string OnLevel(LevelPlace each) => $"{each.Dimension} {each.Value} {each.Rank}";
+    static DateTimeOffset? Time(Document step, string name) =>
+        step.ContainsKey(name) ? DateTimeOffset.FromUnixTimeMilliseconds(step.At<long>(name)) : (DateTimeOffset?)null;
     static string Line(RankedGroup each) => $"{each.Rank} {each.Group} {each.Score} {each.Members}";
 
     static async Task<Document> PlayerCall(Document step)

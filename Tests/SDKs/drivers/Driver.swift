@@ -14,6 +14,9 @@ func json(_ value: some Encodable) throws -> JSON {
 }
 func text(_ scores: [Score]) -> String { scores.map(\.description).joined(separator: ",") }
 func row(_ entry: Entry?) -> JSON { entry.map { "\($0.rank) \($0.user) \(text($0.scores))" } ?? .null }
+func inWindow(_ each: Place.Window) -> JSON { "\(each.window) \(each.season) \(each.rank ?? 0)" }
+func onLevel(_ each: Place.Level) -> JSON { "\(each.dimension) \(each.value) \(each.rank ?? 0)" }
+func date(_ value: JSON) -> Date? { value.number.map { Date(timeIntervalSince1970: $0.double / 1000) } }
 func user(_ item: ScoreQueue.Item) -> String { item.submission["user"].string ?? "" }
 
 func rows(_ page: Page?) throws -> JSON {
@@ -113,7 +116,7 @@ struct Driver {
             laurel.leaderboard(step["board"].string!), step["user"].string, step["limit"].int ?? 10
         )
         let scores = step["score"].string!.split(separator: ",").map { Score(String($0))! }
-        let at = step["at"].number.map { Date(timeIntervalSince1970: $0.double / 1000) }
+        let at = date(step["at"])
         let (metadata, dimensions) = (
             step["metadata"].object, step["dimensions"].object?.mapValues { $0.string! } ?? [:]
         )
@@ -133,7 +136,7 @@ struct Driver {
                 "rank": json(place.rank), "previous_rank": json(place.previousRank), "score": json(text(place.scores)),
                 "previous_score": json(text(place.previousScores)), "accepted": json(place.accepted),
                 "replayed": json(place.replayed), "pending": .bool(place.isPending), "run": json(place.run),
-                "windows": .array(place.windows.map { "\($0.window) \($0.season) \($0.rank ?? 0)" }),
+                "windows": .array(place.windows.map(inWindow)), "levels": .array(place.levels.map(onLevel)),
             ]
         case "top":
             page = try await board.top(limit: limit, fromRank: step["from_rank"].int ?? 1, user: user, in: ranking)
@@ -147,6 +150,7 @@ struct Driver {
                 "entry": row(entry), "metadata": json(entry?.metadata), "percentile": json(entry?.percentile),
                 "at": json(time), "name": json(entry?.name), "display": json(entry?.display),
                 "attachment_bytes": json(entry?.attachmentBytes), "ranking": json(entry?.ranking),
+                "seed": json(entry?.seed), "build": json(entry?.build),
             ]
         case "ranks":
             let users = step["users"].array!.map { $0.string! }
@@ -285,6 +289,11 @@ struct Driver {
                 user: user, state: state, limit: step["limit"].int, cursor: step["cursor"].string)
             return try ["runs": json(page.runs.map(\.id)), "cursor": json(page.nextCursor)]
         case "run_attachment": return try await ["attachment": json(board.runAttachment(id!))]
+        case "reopen_runs":
+            let found = try await board.reopenRuns(
+                run: step["run"].string, build: step["build"].string, from: date(step["from"]),
+                until: date(step["until"]), by: step["by"].string.flatMap(RunVerifier.init))
+            return try json(["reopened": found.reopened, "late": found.late])
         case "run": run = try await board.run(id!)
         case "decide_run":
             let verdict = RunVerdict(rawValue: step["verdict"].string!)!
@@ -294,6 +303,8 @@ struct Driver {
         let line: JSON = "\(run.user) \(run.score) \(run.state)"
         return try [
             "run": line, "seed": json(run.seed), "reason": json(run.reason), "dimensions": json(run.dimensions),
+            "build": json(run.build), "windows": .array(run.windows.map(inWindow)),
+            "levels": .array(run.levels.map(onLevel)),
         ]
     }
 

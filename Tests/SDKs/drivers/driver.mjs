@@ -26,6 +26,11 @@ function problem(error) {
   return { error: code, status, detail, errors, request: requestId, retry_after: retryAfter, key: idempotencyKey }
 }
 
+/** @param {Pick<import('laurel-client/node').Place, 'windows' | 'levels'>} place */
+const outcomes = ({ windows, levels }) => ({
+  windows: windows.map(each => `${each.window} ${each.season} ${each.rank}`), levels: levels.map(each => `${each.dimension} ${each.value} ${each.rank}`),
+})
+
 /** @param {any} options */
 const connect = options => new Laurel({
   url: options.url, key: options.key, secret: options.secret, tries: options.tries,
@@ -62,7 +67,7 @@ async function call(step) {
       return {
         rank: place.rank, previous_rank: place.previousRank, score: `${place.scores}`, previous_score: `${place.previousScores}`,
         pending: place.pending ?? false, run: place.run,
-        accepted: place.accepted, replayed: place.replayed, windows: place.windows.map(each => `${each.window} ${each.season} ${each.rank}`),
+        accepted: place.accepted, replayed: place.replayed, ...outcomes(place),
       }
     }
     case 'top': return rows((page = await board.top({ ...ranking, limit, user, fromRank: step.from_rank })))
@@ -72,7 +77,7 @@ async function call(step) {
     case 'rank': {
       const entry = await board.rank(user, ranking)
       return {
-        name: entry?.name, display: entry?.display, attachment_bytes: entry?.attachmentBytes,
+        name: entry?.name, display: entry?.display, attachment_bytes: entry?.attachmentBytes, seed: entry?.seed, build: entry?.build,
         entry: row(entry), ranking: entry?.ranking, metadata: entry?.metadata, percentile: entry?.percentile, at: Date.parse(entry?.updatedAt ?? ''),
       }
     }
@@ -135,8 +140,11 @@ async function call(step) {
     }
     case 'run': case 'decide_run': {
       const found = await (step.verdict ? board.decideRun(step.id, step.verdict, step.reason) : board.run(step.id))
-      return { run: `${found.user} ${found.scores} ${found.state}`, seed: found.seed, reason: found.reason, dimensions: found.dimensions }
+      const { seed, reason, dimensions, build } = found
+      return { run: `${found.user} ${found.scores} ${found.state}`, seed, reason, dimensions, build, ...outcomes(found) }
     }
+    case 'reopen_runs':
+      return board.reopenRuns({ run, build, from: step.from && new Date(step.from), until: step.until && new Date(step.until), by: step.by })
     case 'attachment': case 'run_attachment': {
       const bytes = await (step.id ? board.runAttachment(step.id) : board.attachment(user, { window }))
       return { attachment: bytes && btoa(Array.from(bytes, byte => String.fromCharCode(byte)).join('')) }

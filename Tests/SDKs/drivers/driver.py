@@ -47,6 +47,12 @@ def group(each: Group) -> str:
     return f"{each.rank} {each.group} {each.score} {each.members}"
 
 
+def outcomes(place: Any) -> Document:
+    return {
+        "windows": [f"{each.window} {each.season} {each.rank}" for each in place.windows],
+        "levels": [f"{each.dimension} {each.value} {each.rank}" for each in place.levels]}
+
+
 def problem(error: LaurelError) -> Document:
     return {
         "error": error.code, "status": error.status, "detail": error.detail, "request": error.request_id,
@@ -62,7 +68,8 @@ def summary(call: str, found: Any) -> Document:
         case "runs":
             return {"runs": [each.id for each in found.runs], "cursor": found.next_cursor}
         case "run" | "decide_run":
-            return {"run": f"{found.user} {text(found.scores)} {found.state}", **pick(vars(found), "seed", "reason", "dimensions")}
+            plain = pick(vars(found), "seed", "reason", "dimensions", "build")
+            return {"run": f"{found.user} {text(found.scores)} {found.state}", **plain, **outcomes(found)}
         case "attachment" | "run_attachment":
             return {"attachment": found and base64.b64encode(found).decode()}
         case "describe":
@@ -165,8 +172,7 @@ class Driver:
                 return {
                     "rank": place.rank, "previous_rank": place.previous_rank, "score": text(place.scores),
                     "previous_score": text(place.previous_scores), "accepted": place.accepted, "replayed": place.replayed,
-                    "pending": place.pending, "run": place.run,
-                    "windows": [f"{each.window} {each.season} {each.rank}" for each in place.windows]}
+                    "pending": place.pending, "run": place.run, **outcomes(place)}
             case "top":
                 return self.show(await use(board.top, **ranking, **pick(step, "limit", "user", "from_rank")))
             case "around":
@@ -177,7 +183,7 @@ class Driver:
                 entry = await use(board.rank, user, **ranking)
                 at = entry and entry.updated_at
                 more = entry and {"metadata": entry.metadata, "percentile": entry.percentile, "at": at and at.timestamp() * 1000}
-                plain = pick(vars(entry), "name", "display", "attachment_bytes", "ranking") if entry else {}
+                plain = pick(vars(entry), "name", "display", "attachment_bytes", "ranking", "seed", "build") if entry else {}
                 return {"entry": row(entry), **(more or {}), **plain}
             case "ranks":
                 found = await use(board.ranks, step["users"], by_rank=step.get("sorted", False), **ranking)
@@ -218,6 +224,10 @@ class Driver:
                 updates = [{"leaderboard": each["board"], "user": each["user"], "score": int(each["score"])} for each in step["updates"]]
                 results = await use(getattr(self.laurel, f"submit_{name}"), updates)
                 return {"results": [each.code if isinstance(each, LaurelError) else text(each.scores) for each in results]}
+            case "reopen_runs":
+                times = {"from_": step.get("from"), "until": step.get("until")}
+                bounds = {name: datetime.fromtimestamp(ms / 1000, UTC) for name, ms in times.items() if ms}
+                return dict(vars(await use(board.reopen_runs, **pick(step, "run", "build", "by"), **bounds)))
             case "export":
                 return dict(await use(self.laurel.export_user, user))
             case name:

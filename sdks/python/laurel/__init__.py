@@ -10,7 +10,7 @@ from ._leaderboard import AsyncLeaderboard, AsyncPage
 from ._levels import LevelPage, ListedLevel
 from ._queue import AsyncQueue, Queued, QueueOptions
 from ._results import ClaimedPrizes, ErasedPlace, ErasedPlaces, Placing, SeasonResult, SeasonWinners, Winner, Winners
-from ._runs import RecordedRun, RunPage, RunState, RunTicket, RunVerdict
+from ._runs import RecordedRun, ReopenedRuns, RunPage, RunState, RunTicket, RunVerdict
 from ._standings import Adjustment, AdjustmentPage, LevelScoring, StandingsRule
 from ._statistics import Bucket, Distance, Mark, ScorePlace, ScoreRange, Tier, Tiers
 from ._store import DirectoryStore, Store
@@ -24,8 +24,8 @@ __all__ = [
     "ClaimableReward", "ClaimedPrizes", "Column", "Definition", "Device", "DirectoryStore", "Distance", "Entry", "EntryChange",
     "ErasedPlace", "ErasedPlaces", "FieldError", "FriendCode", "Group", "Groups", "InboxPage", "Laurel", "LaurelError", "Leaderboard",
     "LevelPage", "LevelPlace", "LevelScoring", "ListedLevel", "LostRank", "Mark", "Overtaking", "Page", "PendingRun", "Place", "Placing",
-    "Player", "PlayerCircle", "PlayerPage", "Queue", "QueueOptions", "Queued", "Ranks", "RecordedRun", "RecordedScore", "RunPage",
-    "RunState", "RunTicket", "RunVerdict", "Score", "ScorePage", "ScorePlace", "ScoreRange", "Season", "SeasonResult", "SeasonWinners",
-    "Seasons", "SourceGuest", "Standing", "StandingsRule", "Store", "StrikeOutcome", "Tier", "Tiers", "Tournament", "TransferCode",
-    "Update", "Verifier", "WindowPlace", "Winner", "Winners", "player_token", "verifier",
+    "Player", "PlayerCircle", "PlayerPage", "Queue", "QueueOptions", "Queued", "Ranks", "RecordedRun", "RecordedScore", "ReopenedRuns",
+    "RunPage", "RunState", "RunTicket", "RunVerdict", "Score", "ScorePage", "ScorePlace", "ScoreRange", "Season", "SeasonResult",
+    "SeasonWinners", "Seasons", "SourceGuest", "Standing", "StandingsRule", "Store", "StrikeOutcome", "Tier", "Tiers", "Tournament",
+    "TransferCode", "Update", "Verifier", "WindowPlace", "Winner", "Winners", "player_token", "verifier",
 ]

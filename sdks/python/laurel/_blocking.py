@@ -30,7 +30,7 @@ from ._results import (
     WinnerQuery,
     Winners,
 )
-from ._runs import RecordedRun, RunPage, RunQuery, RunTicket, RunVerdict
+from ._runs import RecordedRun, ReopenedRuns, RunPage, RunQuery, RunSelection, RunTicket, RunVerdict
 from ._session import OnWaiting, Options
 from ._standings import Adjustment, AdjustmentPage, AdjustmentQuery
 from ._statistics import Bounds, Bucket, Mark, RangeQuery, ScorePlace, ScoreRange, TierQuery, Tiers
@@ -403,7 +403,7 @@ class Leaderboard:
         wait(self._board.remove_adjustment(adjustment_id, force=force))
 
     def attachment(self, user: str, **query: Unpack[RankingName]) -> bytes | None:
-        """None if the user has no entry, or the entry has no attachment."""
+        """None if the user has no entry, or the entry has no attachment. Raises `recording_withheld` while its seed is in play."""
         return wait(self._board.attachment(user, **query))
 
     def start_run(self, user: str, *, dimensions: Mapping[str, str] | None = None, build: str | None = None) -> RunTicket:
@@ -425,6 +425,10 @@ class Leaderboard:
     def decide_run(self, run_id: str, verdict: RunVerdict, reason: str | None = None) -> RecordedRun:
         """The player can read the reason. Needs the admin scope."""
         return wait(self._board.decide_run(run_id, verdict, reason))
+
+    def reopen_runs(self, **selection: Unpack[RunSelection]) -> ReopenedRuns:
+        """Lets rejected and expired runs wait for a verdict again, by default all. Needs the admin scope."""
+        return wait(self._board.reopen_runs(**selection))
 
     def describe(self) -> Definition:
         return wait(self._board.describe())

@@ -23,7 +23,7 @@ from ._results import (
     WinnerQuery,
     Winners,
 )
-from ._runs import RecordedRun, RunPage, RunQuery, RunTicket, RunVerdict
+from ._runs import RecordedRun, ReopenedRuns, RunPage, RunQuery, RunSelection, RunTicket, RunVerdict
 from ._session import OnWaiting, Session
 from ._standings import Adjustment, AdjustmentPage, AdjustmentQuery
 from ._statistics import Bounds, Bucket, Mark, RangeQuery, ScorePlace, ScoreRange, TierQuery, Tiers
@@ -49,6 +49,7 @@ from ._values import (
     search,
     segment,
     submission,
+    timestamp,
 )
 
 
@@ -168,7 +169,7 @@ class AsyncLeaderboard:
         await self._session.request("DELETE", self._path(f"adjustments/{segment(adjustment_id)}", {"force": force or None}))
 
     async def attachment(self, user: str, **query: Unpack[RankingName]) -> bytes | None:
-        """None if the user has no entry, or the entry has no attachment."""
+        """None if the user has no entry, or the entry has no attachment. Raises `recording_withheld` while its seed is in play."""
         return await self._download(f"entries/{segment(user)}/attachment", query)
 
     async def start_run(self, user: str, *, dimensions: Mapping[str, str] | None = None, build: str | None = None) -> RunTicket:
@@ -190,6 +191,11 @@ class AsyncLeaderboard:
     async def decide_run(self, run_id: str, verdict: RunVerdict, reason: str | None = None) -> RecordedRun:
         """The player can read the reason. Needs the admin scope."""
         return RecordedRun.of(await self._post_with_retries(f"runs/{segment(run_id)}/verdict", {"verdict": verdict, "reason": reason}))
+
+    async def reopen_runs(self, **selection: Unpack[RunSelection]) -> ReopenedRuns:
+        """Lets rejected and expired runs wait for a verdict again, by default all. Needs the admin scope."""
+        body = {name.removesuffix("_"): timestamp(value) if isinstance(value, datetime) else value for name, value in selection.items()}
+        return ReopenedRuns.of(await self._session.request("POST", self._path("runs/reopen", {}), body))
 
     async def describe(self) -> Definition:
         return Definition.of(await self._session.request("GET", f"/v1/leaderboards/{segment(self.id)}"))

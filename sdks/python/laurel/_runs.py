@@ -1,10 +1,10 @@
 """Verified runs."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Literal, Self, TypedDict
 
-from ._values import Document, Scored, moment, scores
+from ._values import Document, LevelPlace, Scored, WindowPlace, moment, scores
 
 RunState = Literal["unverified", "pending", "review", "accepted", "rejected", "expired"]
 RunVerdict = Literal["accept", "reject", "review"]
@@ -15,6 +15,24 @@ class RunQuery(TypedDict, total=False):
     state: RunState
     limit: int  # 1 to 100.
     cursor: str | None  # The `next_cursor` of the previous page.
+
+
+class RunSelection(TypedDict, total=False):
+    run: str  # A run's ID.
+    build: str
+    from_: datetime  # Only scores from this time on; local time if it has no zone.
+    until: datetime  # Only scores before this time.
+    by: Literal["server", "moderator"]  # Who decides them. By default the leaderboard's verifier.
+
+
+@dataclass(frozen=True)
+class ReopenedRuns:
+    reopened: int
+    late: int  # How many of them can't count in one of their seasons, because it has closed.
+
+    @classmethod
+    def of(cls, row: Document) -> Self:
+        return cls(row["reopened"], row["late"])
 
 
 @dataclass(frozen=True)
@@ -47,6 +65,9 @@ class RecordedRun(Scored):
     started_at: datetime | None
     expires_at: datetime | None  # When it stops waiting.
     decided_at: datetime | None
+    windows: list[WindowPlace] = field(default_factory=list, kw_only=True)
+    """As in a `Place`. Until the run is accepted, the ranks are those that it would have had on arrival."""
+    levels: list[LevelPlace] = field(default_factory=list, kw_only=True)
 
     @classmethod
     def of(cls, row: Document) -> Self:
@@ -54,7 +75,8 @@ class RecordedRun(Scored):
             scores(row), row["id"], row["user"], row["state"], row["ranked"], datetime.fromisoformat(row["at"]),
             row.get("dimensions") or {}, row.get("display"), row.get("seed"), row.get("metadata"), row.get("build"),
             row.get("attachment_bytes"), row.get("reason"), moment(row.get("started_at")), moment(row.get("expires_at")),
-            moment(row.get("decided_at")))
+            moment(row.get("decided_at")), windows=list(map(WindowPlace.of, row.get("windows", []))),
+            levels=list(map(LevelPlace.of, row.get("levels", []))))
 
 
 @dataclass(frozen=True)

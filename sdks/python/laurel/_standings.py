@@ -25,10 +25,12 @@ class StandingsRule:
     points: list[int] | None
     best: int | None  # Only this many of a player's levels count.
     levels: list[LevelScoring]  # The levels that count differently.
+    levels_first: bool = True  # If false, a sum ranks by its total alone.
 
     @classmethod
     def of(cls, row: Document) -> Self:
-        return cls(row["dimension"], row["by"], row.get("points"), row.get("best"), list(map(LevelScoring.of, row.get("levels") or [])))
+        levels = list(map(LevelScoring.of, row.get("levels") or []))
+        return cls(row["dimension"], row["by"], row.get("points"), row.get("best"), levels, row.get("levels_first", True))
 
 
 class AdjustmentQuery(Paging, total=False):

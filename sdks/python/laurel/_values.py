@@ -105,13 +105,15 @@ class Entry(Profiled, Scored):
     counts: bool | None = None  # In `group()`, whether the entry counts toward the group's score.
     members: int | None = None  # Only in a ranking of clans, where `user` is the clan's name.
     ranking: str | None = None  # In `rank()`, as in a page.
+    seed: str | None = None  # The seed with which the attachment was played. None while the recording is withheld.
+    build: str | None = None  # The build with which it was played, on a leaderboard with `runs`.
 
     @classmethod
     def of(cls, row: Document) -> Self:
         return cls(
             scores(row), row["rank"], row["user"], moment(row["updated_at"]), row.get("metadata"), row.get("total"), row.get("percentile"),
             row.get("relative_rank"), row.get("name"), row.get("display"), row.get("attachment_bytes"), row.get("counts"),
-            row.get("members"), row.get("ranking"), **profile_in(row))
+            row.get("members"), row.get("ranking"), row.get("seed"), row.get("build"), **profile_in(row))
 
 
 @dataclass(frozen=True)
@@ -164,7 +166,7 @@ class Place(Scored):
     """The error code if `metadata.name` wasn't stored as the player's name."""
     levels: list[LevelPlace] = field(default_factory=list)
     pending: bool = False
-    """The score waits for a verdict. `score` is then the submitted one, and `rank` the rank that it would get."""
+    """The score waits for a verdict. `score` is then the submitted one, and all ranks are those that it would get."""
     run: str | None = None
     """The ID of the pending run."""
 
@@ -213,6 +215,10 @@ def moment(text: str | None) -> datetime | None:
     return datetime.fromisoformat(text) if text else None
 
 
+def timestamp(at: datetime) -> str:
+    return at.astimezone(UTC).isoformat(timespec="milliseconds")
+
+
 def parse(text: str) -> Document | None:
     try:
         value = json.loads(text)
@@ -239,7 +245,7 @@ def submission(leaderboard: str, user: str | None, score: Scores, **details: Any
     values = score if isinstance(score, Sequence) and not isinstance(score, str) else [score]
     body: Document = {"leaderboard": leaderboard, "user": user, "scores": [str(value) for value in values], **details}
     if at := details.get("at"):
-        body["at"] = at.astimezone(UTC).isoformat(timespec="milliseconds")
+        body["at"] = timestamp(at)
     if (attachment := details.get("attachment")) is not None:
         body["attachment"] = base64.b64encode(attachment).decode()
     return json.dumps(body, ensure_ascii=False, allow_nan=False)

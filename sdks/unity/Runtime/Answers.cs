@@ -15,6 +15,10 @@ namespace Laurel
         public readonly string Display;
         /// <summary>Null without an attachment.</summary>
         public readonly long? AttachmentBytes;
+        /// <summary>The seed with which the attachment was played. Null while the recording is withheld.</summary>
+        public readonly string Seed;
+        /// <summary>The build with which it was played, on a leaderboard with runs.</summary>
+        public readonly string Build;
         /// <summary>One for each column.</summary>
         public readonly IReadOnlyList<Score> Scores;
         public Score Score => Scores[0];
@@ -39,6 +43,8 @@ namespace Laurel
             Name = json.Text("name");
             Display = json.Text("display");
             AttachmentBytes = json.Number("attachment_bytes");
+            Seed = json.Text("seed");
+            Build = json.Text("build");
             UpdatedAt = json.Time("updated_at");
             Metadata = json.Get("metadata") as Dictionary<string, object>;
             Total = json.Number("total");
@@ -71,7 +77,7 @@ namespace Laurel
         public Score Score => Scores[0];
         /// <summary>Whether an earlier try had entered the score.</summary>
         public readonly bool Replayed;
-        /// <summary>The score waits for a verdict. Score is then the submitted one, and Rank the rank that it would get.</summary>
+        /// <summary>The score waits for a verdict. Score is then the submitted one, and all ranks are those that it would get.</summary>
         public readonly bool Pending;
         /// <summary>The ID of the pending run.</summary>
         public readonly string Run;

@@ -94,7 +94,7 @@ namespace Laurel
             }
         }
 
-        /// <summary>Null if the user has no entry, or the entry has no attachment.</summary>
+        /// <summary>Null if the user has no entry, or the entry has no attachment. Throws recording_withheld while its seed is in play.</summary>
         public Task<byte[]> AttachmentAsync(string user, Ranking ranking = null, CancellationToken cancel = default(CancellationToken)) =>
             DownloadAsync($"entries/{Segment(user)}/attachment", Selection(ranking), cancel);
 

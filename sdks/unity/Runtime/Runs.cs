@@ -1,5 +1,6 @@
 using System;
 using System.Collections.Generic;
+using System.Globalization;
 using System.Linq;
 using System.Threading;
 using System.Threading.Tasks;
@@ -44,6 +45,9 @@ namespace Laurel
         public readonly Dictionary<string, string> Dimensions;
         public readonly Dictionary<string, object> Metadata;
         public readonly long? AttachmentBytes;
+        /// <summary>As in a Place. Until the run is accepted, the ranks are those that it would have had on arrival.</summary>
+        public readonly IReadOnlyList<WindowPlace> Windows;
+        public readonly IReadOnlyList<LevelPlace> Levels;
 
         internal RecordedRun(object json)
         {
@@ -65,6 +69,8 @@ namespace Laurel
             Dimensions = dimensions.ToDictionary(pair => pair.Key, pair => pair.Value as string);
             Metadata = json.Get("metadata") as Dictionary<string, object>;
             AttachmentBytes = json.Number("attachment_bytes");
+            Windows = json.OptionalList("windows", window => new WindowPlace(window));
+            Levels = json.OptionalList("levels", level => new LevelPlace(level));
         }
     }
 
@@ -78,6 +84,19 @@ namespace Laurel
         {
             Runs = json.List("runs", each => new RecordedRun(each));
             NextCursor = json.Text("next");
+        }
+    }
+
+    public sealed class ReopenedRuns
+    {
+        public readonly long Reopened;
+        /// <summary>How many of them can't count in one of their seasons, because it has closed.</summary>
+        public readonly long Late;
+
+        internal ReopenedRuns(object json)
+        {
+            Reopened = json.RequiredNumber("reopened");
+            Late = json.RequiredNumber("late");
         }
     }
 
@@ -113,6 +132,24 @@ namespace Laurel
             var body = new Dictionary<string, object> { ["verdict"] = verdict.ToString().ToLowerInvariant() };
             if (reason != null) body["reason"] = reason;
             return new RecordedRun(await PostWithRetriesAsync($"runs/{Segment(id)}/verdict", body, cancel));
+        }
+
+        /// <summary>Lets rejected and expired runs wait for a verdict again, by default all. Needs the admin scope.</summary>
+        /// <param name="run">A run's ID.</param>
+        /// <param name="from">Only scores from this time on.</param>
+        /// <param name="until">Only scores before this time.</param>
+        /// <param name="by">Who decides them: server or moderator. By default the leaderboard's verifier.</param>
+        public async Task<ReopenedRuns> ReopenRunsAsync(
+            string run = null, string build = null, DateTimeOffset? from = null, DateTimeOffset? until = null, string by = null,
+            CancellationToken cancel = default(CancellationToken))
+        {
+            var body = new Dictionary<string, object>
+            {
+                ["run"] = run, ["build"] = build, ["by"] = by,
+                ["from"] = from?.UtcDateTime.ToString("o", CultureInfo.InvariantCulture),
+                ["until"] = until?.UtcDateTime.ToString("o", CultureInfo.InvariantCulture),
+            };
+            return new ReopenedRuns(await session.RequestAsync(new Request("POST", Path("runs/reopen", ""), Json.Write(body)), 0, cancel));
         }
 
         Task<object> PostWithRetriesAsync(string route, object body, CancellationToken cancel)

@@ -84,7 +84,8 @@ func live(query := {}) -> LaurelLive:
 	return stream
 
 
-## The response's bytes are empty if there is no entry or no attachment.
+## The response's bytes are empty if there is no entry or no attachment. Fails with
+## recording_withheld while its seed is in play.
 func attachment(user := "", query := {}) -> LaurelResponse:
 	return await _download("/entries/{user}/attachment", query, user)
 
@@ -121,6 +122,17 @@ func decide_run(run_id: String, verdict: String, reason := "") -> LaurelRun:
 	var body := {"verdict": verdict, "reason": reason} if reason else {"verdict": verdict}
 	var response := await _post_with_retries("/runs/%s/verdict" % _Wire.segment(run_id), body)
 	return response._as(LaurelRun, "state")
+
+
+## Lets rejected and expired runs wait for a verdict again, by default all. The selection can have
+## "run", "build", "from" and "until" in Unix seconds, and "by". Needs the admin scope.
+func reopen_runs(selection := {}) -> LaurelRun.Reopened:
+	var body := {}.merged(selection)
+	for bound: String in ["from", "until"]:
+		if body.get(bound) is float or body.get(bound) is int:
+			body[bound] = _Wire.format_time(roundi(body[bound] * 1000))
+	var response := await _client.request("POST", _path("/runs/reopen", {}), body)
+	return response._as(LaurelRun.Reopened, "reopened")
 
 
 func describe() -> LaurelDefinition:

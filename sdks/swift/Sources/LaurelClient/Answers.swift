@@ -13,6 +13,10 @@ public struct Entry: Sendable, Hashable {
     public let display: String?
     /// Nil without an attachment.
     public let attachmentBytes: Int?
+    /// The seed with which the attachment was played. Nil while the recording is withheld.
+    public let seed: String?
+    /// The build with which it was played, on a leaderboard with `runs`.
+    public let build: String?
     /// One for each column.
     public let scores: [Score]
     public var score: Score { scores[0] }
@@ -37,6 +41,8 @@ public struct Entry: Sendable, Hashable {
         (country, avatar, tag, isAnonymous) = json.profile
         display = json["display"].string
         attachmentBytes = json["attachment_bytes"].int
+        seed = json["seed"].string
+        build = json["build"].string
         updatedAt = json["updated_at"].date
         metadata = json["metadata"]
         total = json["total"].int
@@ -95,7 +101,7 @@ public struct Place: Sendable, Hashable {
 
     /// False if the entry was as good or better, or if the score is pending.
     public let accepted: Bool
-    /// The score waits for a verdict. `score` is then the submitted one, and `rank` the rank that it would get.
+    /// The score waits for a verdict. `score` is then the submitted one, and all ranks are those that it would get.
     public let isPending: Bool
     /// The ID of the pending run.
     public let run: String?

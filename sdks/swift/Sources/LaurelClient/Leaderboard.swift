@@ -93,7 +93,8 @@ public struct Leaderboard: Sendable {
         }
     }
 
-    /// Nil if the user has no entry, or the entry has no attachment.
+    /// Nil if the user has no entry, or the entry has no attachment. Throws `recording_withheld` while its seed is in
+    /// play.
     public func attachment(user: String, in ranking: Ranking = Ranking()) async throws -> Data? {
         try await download("entries/\(segment(user))/attachment", ranking.selection)
     }
@@ -190,14 +191,18 @@ func submission(
         "leaderboard": .string(leaderboard), "user": user.map(JSON.string) ?? .null,
         "scores": .array(scores.map { "\($0)" }),
     ]
-    // The format cuts digits off, and a date is seldom an exact millisecond.
-    body["at"] = at.map { .string(Date.ISO8601FormatStyle(includingFractionalSeconds: true).format($0 + 0.0001)) }
+    body["at"] = at.map(timestamp)
     body["metadata"] = metadata.map(JSON.object)
     body["dimensions"] = dimensions.isEmpty ? nil : .object(dimensions.mapValues(JSON.string))
     body["run"] = run.map(JSON.string)
     body["build"] = build.map(JSON.string)
     body["attachment"] = attachment.map { .string($0.base64EncodedString()) }
     return .object(body)
+}
+
+func timestamp(_ date: Date) -> JSON {
+    // The format cuts digits off, and a date is seldom an exact millisecond.
+    .string(Date.ISO8601FormatStyle(includingFractionalSeconds: true).format(date + 0.0001))
 }
 
 /// A name in a path, where URLs would drop "." and "..".

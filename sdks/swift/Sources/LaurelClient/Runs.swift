@@ -17,6 +17,21 @@ public enum RunVerdict: String, Sendable {
     case accept, reject, review
 }
 
+public enum RunVerifier: String, Sendable {
+    case server, moderator
+}
+
+public struct ReopenedRuns: Sendable, Hashable {
+    public let reopened: Int
+    /// How many of them can't count in one of their seasons, because it has closed.
+    public let late: Int
+
+    init(_ json: JSON) throws {
+        reopened = try required(json["reopened"].int)
+        late = try required(json["late"].int)
+    }
+}
+
 public struct RecordedRun: Sendable, Hashable {
     /// A `pending` run waits for your server, and one in `review` for a moderator.
     public enum State: String, Sendable {
@@ -43,6 +58,9 @@ public struct RecordedRun: Sendable, Hashable {
     public let expiresAt: Date?
     public let reason: String?
     public let decidedAt: Date?
+    /// As in a `Place`. Until the run is accepted, the ranks are those that it would have had on arrival.
+    public let windows: [Place.Window]
+    public let levels: [Place.Level]
 
     init(_ json: JSON) throws {
         id = try required(json["id"].string)
@@ -61,6 +79,8 @@ public struct RecordedRun: Sendable, Hashable {
         expiresAt = json["expires_at"].date
         reason = json["reason"].string
         decidedAt = json["decided_at"].date
+        windows = try (json["windows"].array ?? []).map(Place.Window.init)
+        levels = try (json["levels"].array ?? []).map(Place.Level.init)
     }
 }
 
@@ -103,6 +123,23 @@ extension Leaderboard {
     public func decideRun(_ id: String, _ verdict: RunVerdict, reason: String? = nil) async throws -> RecordedRun {
         let body = JSON.object(["verdict": .string(verdict.rawValue)]).setting("reason", reason.map(JSON.string))
         return try await RecordedRun(postWithRetries("runs/\(segment(id))/verdict", body))
+    }
+
+    /// Lets rejected and expired runs wait for a verdict again, by default all. Needs the admin scope.
+    ///
+    /// - Parameters:
+    ///   - run: a run's ID
+    ///   - from: only scores from this time on
+    ///   - until: only scores before this time
+    ///   - verifier: who decides them, by default the leaderboard's verifier
+    @discardableResult
+    public func reopenRuns(
+        run: String? = nil, build: String? = nil, from: Date? = nil, until: Date? = nil, by verifier: RunVerifier? = nil
+    ) async throws -> ReopenedRuns {
+        let body = JSON.object([:]).setting("run", run.map(JSON.string)).setting("build", build.map(JSON.string))
+            .setting("from", from.map(timestamp)).setting("until", until.map(timestamp))
+            .setting("by", verifier.map { .string($0.rawValue) })
+        return try await ReopenedRuns(session.request(Request("POST", path("runs/reopen", []), body: body.text())))
     }
 
     private func postWithRetries(_ route: String, _ body: JSON) async throws -> JSON {

@@ -17,6 +17,11 @@ var updated_at: float
 ## Only if the query has "metadata".
 var metadata: Dictionary
 var attachment_bytes: int
+## The seed with which the attachment was played. Empty while the recording is withheld.
+@warning_ignore("shadowed_global_identifier")
+var seed: String
+## The build with which it was played, on a leaderboard with runs.
+var build: String
 ## Only from [method LaurelLeaderboard.rank].
 var total: int
 ## Only from [method LaurelLeaderboard.rank].

@@ -4,7 +4,7 @@ extends LaurelScored
 
 ## False if the entry was as good or better, or if the score is pending.
 var accepted: bool
-## The score waits for a verdict. The rank is then the one that it would get.
+## The score waits for a verdict. All ranks are then those that it would get.
 var pending: bool
 ## The ID of the pending run.
 var run: String

@@ -24,6 +24,10 @@ var attachment_bytes: int
 var expires_at: float
 var reason: String
 var decided_at: float
+## As in a [LaurelPlace]. Until the run is accepted, the ranks are those that it would have had on
+## arrival.
+var windows: Array[LaurelPlace.WindowPlace]
+var levels: Array[LaurelPlace.LevelPlace]
 
 
 class Ticket:
@@ -40,6 +44,13 @@ class List:
 	var runs: Array[LaurelRun]
 	## Pass it as "cursor". Empty on the last page.
 	var next_cursor: String
+
+
+class Reopened:
+	extends LaurelResponse
+	var reopened: int
+	## How many of them can't count in one of their seasons, because it has closed.
+	var late: int
 
 
 func is_waiting() -> bool:

@@ -190,7 +190,7 @@ class View {
       stop = board.liveRuns?.(user, runs => {
         const text = describeRuns(runs.filter(run => !level || Object.entries(run.dimensions).some(pair => pair.join(':') === level)))
         if (this.#runs.textContent !== text) this.#runs.textContent = text
-      })
+      }, undefined, { watchFailed: true })
     }
   }
 
@@ -280,15 +280,16 @@ function row({ user, name, tag, country, members, rank, relativeRank = rank, sco
     make('td', {}, ...(isOverall ? total() : [score])))
 }
 
-// The newest run that waits, and the newest of all if it has failed.
-/** @param {import('./runs.js').RecordedRun[]} runs */
+// The newest run that waits, and the newest of all if it has failed, now or before.
+/** @param {import('./runs.js').LiveRun[]} runs */
 function describeRuns(runs) {
   const waiting = runs.filter(run => run.state === 'pending' || run.state === 'review').at(-1)
   const last = runs.at(-1)
   /** @param {import('./runs.js').RecordedRun} run */
   const score = ({ display, scores }) => `Your score of ${display ?? scores.map(number).join(' · ')}`
   return [
-    waiting && `${score(waiting)} is waiting for verification.`,
+    waiting && `${score(waiting)} is ${waiting.reopened ? 'being checked again' : 'waiting for verification'}.`,
+    last?.state === 'accepted' && last.reopened && `${score(last)} was accepted after all.`,
     last?.state === 'expired' && `${score(last)} wasn’t verified in time.`,
     last?.state === 'rejected' && `${score(last)} was rejected.`,
     last?.state === 'rejected' && last.reason,

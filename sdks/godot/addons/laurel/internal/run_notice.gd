@@ -1,5 +1,6 @@
 extends Label
-## Tells the player about their newest run that waits, and about the newest of all if it has failed.
+## Tells the player about their newest run that waits, and about the newest of all if it has failed,
+## now or before.
 
 # A server decides within seconds, but a moderator may take days.
 const PAUSE_SECONDS_MAX := 60.0
@@ -7,6 +8,8 @@ const PAUSE_SECONDS_MAX := 60.0
 var _board: LaurelLeaderboard
 var _dimension := ""
 var _own_scores := []
+# The IDs of the runs whose rejection or expiry the player has seen.
+var _failed := {}
 # Tells responses for an earlier read apart.
 var _reads := 0
 var _timer := Timer.new()
@@ -61,7 +64,8 @@ func _read(pause := 1.0) -> void:
 		runs.append_array(page.runs.filter(_is_shown))
 		query["cursor"] = page.next_cursor
 	_show(runs)
-	if runs.any(_is_waiting):
+	# A failed run may be reopened.
+	if runs.any(_is_waiting) or (runs and _has_failed(runs[-1])):
 		_timer.start(pause)
 
 
@@ -75,11 +79,21 @@ func _is_waiting(run: LaurelRun) -> bool:
 	return run.is_waiting()
 
 
+func _has_failed(run: LaurelRun) -> bool:
+	return run.state in ["rejected", "expired"]
+
+
 func _show(runs: Array[LaurelRun]) -> void:
 	var waiting := runs.filter(_is_waiting)
 	var sentences := PackedStringArray()
-	if waiting:
+	if runs and _has_failed(runs[-1]):
+		_failed[runs[-1].id] = true
+	if waiting and waiting[-1].id in _failed:
+		sentences.append(tr("Your score of %s is being checked again.") % waiting[-1].display)
+	elif waiting:
 		sentences.append(tr("Your score of %s is waiting for verification.") % waiting[-1].display)
+	if runs and runs[-1].state == "accepted" and runs[-1].id in _failed:
+		sentences.append(tr("Your score of %s was accepted after all.") % runs[-1].display)
 	if runs and runs[-1].state == "expired":
 		sentences.append(tr("Your score of %s wasn't verified in time.") % runs[-1].display)
 	if runs and runs[-1].state == "rejected":

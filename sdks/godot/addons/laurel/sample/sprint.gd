@@ -50,12 +50,19 @@ func _on_entry_activated(entry: LaurelEntry) -> void:
 	if ghost.bytes.size() == STEPS * 4:
 		_ghost = ghost.bytes.to_int32_array()
 		%News.text = "The time to beat is %s." % entry.display
+	elif ghost.error and ghost.error.code == "recording_withheld":
+		%News.text = "You can race that ghost once the season is over."
 	else:
 		%News.text = ghost.error.detail if ghost.error else "That lap has no ghost."
 
 
 func _on_sent(_item: LaurelQueue.Item, place: LaurelPlace) -> void:
-	%News.text = "Your rank is %d." % place.rank
+	var shown: String = $Board.window
+	var rank := place.rank
+	for each in place.windows:
+		if each.window == shown:
+			rank = each.rank
+	%News.text = ("Rank %d, once verified." if place.pending else "Your rank is %d.") % rank
 
 
 func _on_refused(_item: LaurelQueue.Item, error: LaurelError) -> void:

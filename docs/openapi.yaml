@@ -462,7 +462,7 @@ paths:
       - $ref: "#/components/parameters/user"
     get:
       operationId: getInbox
-      summary: List who has overtaken a player, and the rewards that they can claim.
+      summary: List who has overtaken a player, the rewards that they can claim, and the verdicts on their runs.
       description: Reading marks nothing as read. Follow `next` until it is null, also after an empty page.
       parameters:
         - $ref: "#/components/parameters/query_leaderboard"
@@ -2832,10 +2832,11 @@ components:
         position: {$ref: "#/components/schemas/Position"}
     Inbox:
       type: object
-      required: [overtaken, rewards, receipt, next]
+      required: [overtaken, rewards, runs, receipt, next]
       properties:
         overtaken: {type: array, items: {$ref: "#/components/schemas/Overtaking"}}
         rewards: {type: array, items: {$ref: "#/components/schemas/ClaimableReward"}}
+        runs: {type: array, items: {$ref: "#/components/schemas/Run"}, description: "The player's runs with a verdict that they haven't read. Empty for a key without the `admin` scope."}
         receipt: {type: [string, "null"], description: Marks this page as read. Null if there is nothing to mark.}
         next: {type: [string, "null"]}
     Overtaking:

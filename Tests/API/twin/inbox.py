@@ -69,6 +69,8 @@ class Inbox:
     tick: int = 1
     former: dict[Ranking, set[str]] = field(default_factory=dict)
     """The leaders before the present score."""
+    entered: dict[str, datetime] = field(default_factory=dict)
+    """With runs, when each player's last score was entered. A verdict can come long after the score's date."""
 
     def rankings(self, now: datetime, cars: set[str]) -> list[Ranking]:
         running = [season for season in self.board.seasons() if season.start <= now < season.end]
@@ -132,6 +134,8 @@ class Inbox:
         self.former = self.leaders(score, now)
 
     def after_score(self, score: Score, now: datetime) -> None:
+        if "runs" in self.board.definition:
+            self.entered[score.user] = now
         for ranking, leaders in self.leaders(score, now).items():
             if self.is_exchanging():
                 for user in ranking.table.scores:
@@ -169,7 +173,9 @@ class Inbox:
             if ranking.is_standings:
                 # A total has no time that could tell.
                 return bool(old and old.following == following and friend not in old.ahead)
-            return has_passed(friend, entries[friend], entries[user], old, mark)
+            found = has_passed(friend, entries[friend], entries[user], old, mark)
+            may_be_accepted = old and friend in self.entered and self.entered[friend] >= old.unchanged_since
+            return None if found is False and may_be_accepted else found
 
         return {friend: verdict(friend) for friend in friends}, record, mark
 
@@ -181,7 +187,8 @@ class Inbox:
         for ranking, mark in marks.items():
             reader = self.readers[ranking][user]
             reader.mark, reader.has_left = mark, False
-        self.has_started |= bool(receipt)
+        # A receipt without marks covers only verdicts.
+        self.has_started |= bool(receipt and marks)
         return receipt
 
 

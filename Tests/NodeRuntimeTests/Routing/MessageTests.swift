@@ -230,6 +230,7 @@ struct MessageTests {
                 "runs", "run-state", "run-attachment", "export-run", "decide-run", "run-backlogs", "start-run",
                 "session-start-run", "reopen-runs", "run-health",
                 "companions", "rank-companions", "inbox", "inbox-read", "session-inbox-read",
+                "inbox-read-runs", "session-inbox-read-runs",
                 "absences", "restore-step", "list-self-erasure", "erased-places",
                 "attachment", "player-attachment", "export-attachment",
                 "remove-entry", "review-rules", "review-set-rules",

@@ -20,7 +20,7 @@ extension Players {
 
     struct Inbox: AsyncParsableCommand, OutputOptions {
         static let configuration = CommandConfiguration(
-            abstract: "Show who has overtaken a player, and which rewards they can claim.")
+            abstract: "Show who has overtaken a player, their rewards and the verdicts on their runs.")
         @Argument(help: "The player's id.") var user: String
         @Option(help: "Only this leaderboard.") var leaderboard: String?
         @Flag(help: "Mark the news as read, also for the player.") var markRead = false
@@ -36,15 +36,18 @@ extension Players {
                     try await patiently { try await client.send(.get, path, query: query, expecting: "overtaken") })
             } while pages.last?[text: "next"] != nil
             let (overtaken, rewards) = (pages.flatMap { $0[list: "overtaken"] }, pages.flatMap { $0[list: "rewards"] })
+            let runs = pages.flatMap { $0[list: "runs"] }
             let rival = Column.all("user name score").map { part in Column(part.title) { part.text($0[field: "rival"]) }
             }
             let tables = [
                 Table(Column.all("leaderboard season value record") + rival, overtaken),
                 Table(Column.all("leaderboard window season value reward rank"), rewards),
+                Table(Column.all("leaderboard id state score reason"), runs),
             ]
             try show(
-                ["overtaken": .array(overtaken), "rewards": .array(rewards)],
-                text: "Overtaken\n\(tables[0].text)\n\nRewards\n\(tables[1].text)")
+                ["overtaken": .array(overtaken), "rewards": .array(rewards), "runs": .array(runs)],
+                text: "Overtaken\n\(tables[0].text)\n\nRewards\n\(tables[1].text)"
+                    + (runs.isEmpty ? "" : "\n\nRuns\n\(tables[2].text)"))
             for page in pages where markRead {
                 try await client.send(.post, path + "/read", body: ["receipt": page["receipt"] ?? .null])
             }

@@ -20,6 +20,7 @@ package enum LeaderboardCalls {
         RunHealthQuestion.self,
         CompanionsQuestion.self, CompanionRankingQuestion.self, InboxQuestion.self,
         InboxReadRequest.self, SessionChange<InboxReadRequest>.self,
+        VerdictsReadRequest.self, SessionChange<VerdictsReadRequest>.self,
         AbsencesQuestion.self, RestoreStepRequest.self, SelfErasureListing.self, ErasedPlacesQuestion.self,
         AttachmentQuestion.self, PlayerQuestion<AttachmentQuestion>.self, AttachmentExportRequest.self,
         RemovalRequest.self, ReviewRulesQuestion.self, ReviewRulesRequest.self, ReviewsQuestion.self,

@@ -10,6 +10,8 @@ package struct InboxQuestion: LeaderboardQuestion, FieldCoded {
     private let user: [UInt8]
     private let friends: [[UInt8]]
     private let start: InboxNews.Place
+    /// Needs revision 4.
+    package var includesRuns = false
 
     package init(_ key: LeaderboardKey, user: [UInt8], following friends: [[UInt8]], from start: InboxNews.Place) {
         (self.key, self.user, self.friends, self.start) = (key, user, friends, start)
@@ -22,17 +24,34 @@ package struct InboxQuestion: LeaderboardQuestion, FieldCoded {
     }
 
     package func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> InboxNews {
-        try shard.inboxes.news(of: user, following: friends, key, from: start, now: max(now, shard.time))
+        let now = max(now, shard.time)
+        var news = try shard.inboxes.news(of: user, following: friends, key, from: start, now: now)
+        if includesRuns { news.runs = try shard.inboxes.unreadVerdicts(of: user, key, now: now) }
+        return news
     }
 
     package static let layout = Layout(
         Self.init, .value(\.key), .bytes(\.user), .list(\.friends, of: .bytes(\.self), atMost: 1 << 10),
-        .value(\.start))
+        .value(\.start)
+    ).then(
+        // Absent if false, which nodes of 0.3.0 understand.
+        ByteField<Self, Bool, WritableKeyPath<Self, Bool>>(\.includesRuns) { writer, isIncluded in
+            if isIncluded { writer.write(flag: true) }
+        } read: { reader throws(ByteReader.Problem) in
+            try reader.isAtEnd ? false : reader.readFlag()
+        })
 }
 
 extension InboxNews: FieldCoded {
     package static let layout = Layout(Self.init).then(
-        .value(\.overtakings), .value(\.rewards), .value(\.updates), .optional(\.next), .count(\.comparisonCount))
+        .value(\.overtakings), .value(\.rewards), .value(\.updates), .optional(\.next), .count(\.comparisonCount)
+    ).then(
+        // The last bytes of an answer. They are absent for an empty list, which nodes of 0.3.0 understand.
+        ByteField<Self, [Run], WritableKeyPath<Self, [Run]>>(\.runs) { writer, runs in
+            if !runs.isEmpty { runs.write(to: &writer) }
+        } read: { reader throws(ByteReader.Problem) in
+            try reader.isAtEnd ? [] : reader.readValue()
+        })
 }
 
 /// Marks the news of one step as read. Repeating it changes nothing.
@@ -59,4 +78,30 @@ package struct InboxReadRequest: LeaderboardChange, FieldCoded {
     }
 
     package static let layout = Layout(Self.init, .value(\.key), .bytes(\.user), .value(\.updates))
+}
+
+/// The same for the verdicts on a player's runs. Needs revision 4.
+package struct VerdictsReadRequest: LeaderboardChange, FieldCoded {
+    package static let operation: PeerOperation = "inbox-read-runs"
+
+    package let key: LeaderboardKey
+    private let user: [UInt8]
+    private let marks: [VerdictMark]
+
+    package init(_ key: LeaderboardKey, user: [UInt8], _ marks: [VerdictMark]) {
+        (self.key, self.user, self.marks) = (key, user, marks)
+    }
+
+    package var writtenPlayers: [[UInt8]] { [user] }
+
+    package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] {
+        shard.missing(for: key, BoardSelector(), now: now)
+    }
+
+    package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> PeerNothing {
+        try shard.inboxes.markRead(verdicts: marks, by: user, key, into: &record)
+        return PeerNothing()
+    }
+
+    package static let layout = Layout(Self.init, .value(\.key), .bytes(\.user), .value(\.marks))
 }

@@ -10,7 +10,7 @@ import ShardEngine
 import ShardModel
 import Tenancy
 
-/// Who has overtaken a player, and which rewards they can claim.
+/// Who has overtaken a player, which rewards they can claim, and what became of their runs.
 extension GatewayResponder {
     static let inboxRoutes = [
         Route(
@@ -62,11 +62,15 @@ extension GatewayResponder {
         let question = CompanionsQuestion(in: inquiry.project, of: user, circle: nil, ReadOptions())
         let companions = try await service.forPlay.answer(question).value
         let friends = companions.users(seenBy: viewer).filter { $0 != user }
+        // As on the routes of runs, a key needs the scope `admin`.
+        let mayReadRuns = inquiry.caller.userName == user || inquiry.caller.scopes.contains(.admin)
+        let includesRuns = mayReadRuns && service.clusterSupports(revision: 4) && !service.hasOlderRegions
         var (page, place) = (InboxPage(), start?.place)
         for key in keys {
             repeat {
                 if page.isFull { return page }
-                let step = InboxQuestion(key, user: user, following: friends, from: place ?? .init())
+                var step = InboxQuestion(key, user: user, following: friends, from: place ?? .init())
+                step.includesRuns = includesRuns && place == nil
                 var news = InboxNews()
                 do throws(ServiceError) {
                     news = try await service.answer(step).value
@@ -111,18 +115,20 @@ extension GatewayResponder {
         guard case .string(let text)? = body["receipt"] else {
             throw Problem(.wrongType, at: "receipt", "Expected a string or null.")
         }
-        let requests = try InboxReceipt(of: user, in: inquiry.project, gatekeeper).requests(in: text)
-        guard requests.allSatisfy({ caller.mayUse(leaderboard: $0.key.id.utf8) }) else {
+        let marks = try InboxReceipt(of: user, in: inquiry.project, gatekeeper).marks(in: text)
+        guard marks.keys.allSatisfy({ caller.mayUse(leaderboard: $0.id.utf8) }) else {
             throw Denial.foreignLeaderboard
         }
         let sender = caller.sender(at: inquiry.context.client)
-        for request in requests {
+        func apply(_ request: some LeaderboardChange) async throws {
             do throws(ServiceError) {
                 _ = try await service.apply(request, accountGeneration: caller.accountGeneration, sender: sender)
             } catch {
                 guard error == .refused(.unknownLeaderboard) else { throw error }
             }
         }
+        for request in marks.rankings { try await apply(request) }
+        for request in marks.verdicts { try await apply(request) }
         return Response(status: .noContent)
     }
 }

@@ -23,7 +23,7 @@ struct InboxPage {
 
     var steps: [(key: LeaderboardKey, news: InboxNews)] = []
     var next: Start?
-    private(set) var marks: [InboxReadRequest] = []
+    private(set) var marks = InboxReceipt.Marks()
     private var itemCount = 0
     private var comparisonCount = 0
     private var receiptByteCount = 0
@@ -38,10 +38,13 @@ struct InboxPage {
     mutating func add(_ news: InboxNews, of user: [UInt8], on key: LeaderboardKey) {
         steps.append((key, news))
         next = Start(id: key.id, place: news.next)
-        itemCount += news.overtakings.count + news.rewards.count
+        itemCount += news.overtakings.count + news.rewards.count + news.runs.count
         comparisonCount += news.comparisonCount
+        if !news.runs.isEmpty {
+            marks.verdicts.append(VerdictsReadRequest(key, user: user, news.runs.map { VerdictMark(of: $0) }))
+        }
         if news.updates.isEmpty { return }
-        marks.append(InboxReadRequest(key, user: user, news.updates))
+        marks.rankings.append(InboxReadRequest(key, user: user, news.updates))
         receiptByteCount += news.updates.encoded.count
     }
 
@@ -80,6 +83,8 @@ struct InboxPage {
             $0.member("season", $1.won.season)
             $0.members(of: $1.won.claim)
         }
+        let runs = steps.flatMap { step in step.news.runs.map { (id: step.key.id, run: $0) } }
+        writer.objects("runs", runs) { $0.members(of: $1.run, on: $1.id) }
     }
 }
 

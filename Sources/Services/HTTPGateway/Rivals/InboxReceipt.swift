@@ -9,6 +9,26 @@ import Tenancy
 ///
 /// Format: base64url of the requests and their HMAC, whose key depends on the project and the player.
 struct InboxReceipt {
+    struct Marks: ByteCoded {
+        var rankings: [InboxReadRequest] = []
+        var verdicts: [VerdictsReadRequest] = []
+
+        var keys: [LeaderboardKey] { rankings.map(\.key) + verdicts.map(\.key) }
+
+        init() {}
+
+        init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+            rankings = try reader.readValue()
+            if !reader.isAtEnd { verdicts = try reader.readValue() }
+        }
+
+        /// Without verdicts, nodes of 0.3.0 can read it.
+        func write(to writer: inout ByteWriter) {
+            rankings.write(to: &writer)
+            if !verdicts.isEmpty { verdicts.write(to: &writer) }
+        }
+    }
+
     private static let codeByteCount = 32
 
     private let key: [UInt8]
@@ -17,17 +37,17 @@ struct InboxReceipt {
         key = gatekeeper.secret(for: "inbox receipts\n\(project)\n\(base64URL(user))")
     }
 
-    func text(of requests: [InboxReadRequest]) -> String? {
-        if requests.isEmpty { return nil }
-        let content = requests.encoded
+    func text(of marks: Marks) -> String? {
+        if marks.keys.isEmpty { return nil }
+        let content = marks.encoded
         return base64URL(content + HMAC.code(of: content, key: key).bytes)
     }
 
-    func requests(in text: String) throws(Problem) -> [InboxReadRequest] {
+    func marks(in text: String) throws(Problem) -> Marks {
         let bytes = bytes(ofBase64URL: text) ?? []
         let (content, code) = (Array(bytes.dropLast(Self.codeByteCount)), Array(bytes.suffix(Self.codeByteCount)))
-        guard HMAC.code(of: content, key: key).verifies(code), let requests = try? [InboxReadRequest].decode(content)
+        guard HMAC.code(of: content, key: key).verifies(code), let marks = try? Marks.decode(content)
         else { throw Problem(.invalidCursor, at: "receipt", "The receipt doesn't belong to this player's inbox.") }
-        return requests
+        return marks
     }
 }

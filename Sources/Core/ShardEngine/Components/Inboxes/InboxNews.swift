@@ -45,6 +45,8 @@ package struct InboxNews: Sendable {
     package var overtakings: [Overtaking] = []
     package var rewards: [PlayerData.SeasonClaim] = []
     package var updates: [Update] = []
+    /// The player's runs with a verdict that they haven't read. Only a leaderboard's first step has them.
+    package var runs: [Run] = []
     package var next: Place?
     /// The step's work: friends times rankings.
     package var comparisonCount = 0

@@ -57,10 +57,28 @@ struct InboxStart: FieldCoded {
     static let layout = Layout(Self.init, .time(\.at))
 }
 
+/// A verdict that a player has read: a hash of the run's ID and `decidedAt`, since a reopened run is decided again.
+package struct VerdictMark: FieldCoded, Hashable {
+    let hash: UInt32
+
+    package static let layout = Layout(Self.init(hash:), .fixed(\.hash))
+}
+
+extension VerdictMark {
+    package init(of run: Run) {
+        var writer = ByteWriter()
+        run.id.write(to: &writer)
+        writer.writeOptional(run.decidedAt)
+        self.init(hash: UInt32(truncatingIfNeeded: checksum(of: writer.bytes)))
+    }
+}
+
 /// Keys of a whole leaderboard's notes. A new season overwrites those of the last one.
 enum InboxNote {
     static let start: [UInt8] = [0xD3]
+    static let verdicts: [UInt8] = [0xD6]
 
     static func marks(of user: [UInt8]) -> [UInt8] { [0xD4, UInt8(user.count)] + user }
     static func records(of user: [UInt8]) -> [UInt8] { [0xD5, UInt8(user.count)] + user }
+    static func verdicts(of user: [UInt8]) -> [UInt8] { verdicts + [UInt8(user.count)] + user }
 }

@@ -11,10 +11,13 @@ struct InboxReader {
     private let friends: [(user: [UInt8], hash: UInt32)]
     private let followingHash: UInt32
     private let whole: Leaderboard
+    private let runs: VerifiedRuns
     private let now: Timestamp
+    /// By friend, once they have been looked up.
+    private var acceptances: [[UInt8]: [Timestamp: Timestamp]] = [:]
 
-    init(_ user: [UInt8], following friends: [[UInt8]], in whole: Leaderboard, now: Timestamp) {
-        (self.user, self.whole, self.now) = (user, whole, now)
+    init(_ user: [UInt8], following friends: [[UInt8]], in whole: Leaderboard, runs: VerifiedRuns, now: Timestamp) {
+        (self.user, self.whole, self.runs, self.now) = (user, whole, runs, now)
         self.friends = friends.map { ($0, UInt32(truncatingIfNeeded: checksum(of: $0))) }
         followingHash = self.friends.reduce(0) { $0 &+ $1.hash }
     }
@@ -22,7 +25,7 @@ struct InboxReader {
     /// Adds a ranking's news. Returns the next mark, unless the stored one still holds.
     ///
     /// - Parameter start: older notes are about entries that were cleared
-    func read(
+    mutating func read(
         _ ranking: WatchedRanking, _ view: BoardView, existingSince start: Timestamp,
         into news: inout [InboxNews.Overtaking]
     ) -> InboxNews.Update? {
@@ -50,7 +53,7 @@ struct InboxReader {
             // A total moves with other players' scores too, so its time says nothing.
             let hasPassed =
                 view.standingsColumn == nil
-                ? hasPassed(slot, own, in: board, since: mark, knownKey: known[friend.hash])
+                ? hasPassed(friend.user, slot, own, in: board, since: mark, knownKey: known[friend.hash])
                 : mark?.followingHash == followingHash && known[friend.hash] == nil
             if hasPassed { passed.append(slot) }
         }
@@ -82,7 +85,9 @@ struct InboxReader {
     /// Whether a friend who is ahead now has been behind the player since the mark.
     ///
     /// - Parameter knownKey: the friend's key in the mark, if they were ahead then
-    private func hasPassed(_ friend: UInt32, _ own: UInt32, in board: Board, since mark: ReadMark?, knownKey: UInt64?)
+    private mutating func hasPassed(
+        _ name: [UInt8], _ friend: UInt32, _ own: UInt32, in board: Board, since mark: ReadMark?, knownKey: UInt64?
+    )
         -> Bool
     {
         guard let theirTime = board.updateTime(of: friend), let ownTime = board.updateTime(of: own) else {
@@ -91,11 +96,22 @@ struct InboxReader {
         guard let mark else { return theirTime >= ownTime }
         let readAt = mark.clockTime
         // Times would miss a score from an offline queue, so they only rule out those who were just followed.
-        guard let knownKey else { return mark.followingHash == followingHash || theirTime >= readAt }
+        guard let knownKey else {
+            return mark.followingHash == followingHash || theirTime >= readAt
+                || isRun(of: name, dated: theirTime, acceptedSince: readAt)
+        }
         // The player has beaten the known score, and the friend has answered. Further columns aren't known.
         let ownKey = board.ranking.forest.key(of: own)!
         let isBeaten = ownKey < knownKey || (ownKey == knownKey && !board.rules.hasOneColumn && ownTime > readAt)
-        return isBeaten && theirTime >= ownTime
+        guard isBeaten else { return false }
+        return theirTime >= ownTime || isRun(of: name, dated: theirTime, acceptedSince: max(readAt, ownTime))
+    }
+
+    /// An accepted run has the date of its arrival, but nobody saw it until its verdict.
+    private mutating func isRun(of friend: [UInt8], dated date: Timestamp, acceptedSince start: Timestamp) -> Bool {
+        let times = acceptances[friend] ?? runs.acceptances(of: friend, in: whole)
+        acceptances[friend] = times
+        return times[date].map { $0 >= start } ?? false
     }
 
     private func mayHaveLedUnnoted(_ own: UInt32, in board: Board) -> Bool {

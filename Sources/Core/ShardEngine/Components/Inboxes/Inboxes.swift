@@ -1,7 +1,8 @@
 package import Leaderboards
 package import ShardModel
 
-/// Tells players who has overtaken them. News isn't stored: a read compares rankings with the player's `ReadMark`s.
+/// Tells players who has overtaken them, and what became of their runs. News isn't stored: a read compares rankings with
+/// the player's `ReadMark`s, and runs with their `VerdictMark`s.
 ///
 /// Invariant: a leaderboard has none of these notes, and its scores write none, until a player marks it as read.
 package struct Inboxes {
@@ -24,13 +25,17 @@ package struct Inboxes {
             if let stored: ReadMark = whole.members.notes.decoded(key), stored.at > update.mark.at { continue }
             changes.append(DirectoryNote(key, update.mark.encoded))
         }
+        try store(changes, in: whole, &record)
+    }
+
+    func store(_ changes: [DirectoryNote], in whole: Leaderboard, _ record: inout RecordBuilder) throws(Refusal) {
         var (growth, logged) = (0, 0)
         for change in changes {
             growth += self.growth(by: change, in: whole)
             logged += record.measure(NoteOperation(leaderboard: whole.number, key: change.key, value: change.value))
         }
-        try shard.account(of: key.project).currentShare?.require(extraBytes: growth)
-        try shard.account(of: key.project).require(Holdings(storedBytes: growth))
+        try shard.account(of: whole.key.project).currentShare?.require(extraBytes: growth)
+        try shard.account(of: whole.key.project).require(Holdings(storedBytes: growth))
         try record.reserve(logged)
         for change in changes { shard.setNote(change.key, change.value, in: whole, &record) }
     }
@@ -130,7 +135,12 @@ extension SubmissionOutcome {
 
 extension Inboxes: ShardComponent {
     static var storage: [ComponentStorage] {
-        [.notes(["\u{D3}": InboxStart.self, "\u{D4}": ReadMark.self, "\u{D5}": HeldRecord.self])]
+        [
+            .notes([
+                "\u{D3}": InboxStart.self, "\u{D4}": ReadMark.self, "\u{D5}": HeldRecord.self,
+                "\u{D6}": [VerdictMark].self,
+            ])
+        ]
     }
     static let payer = Payer.player
 
@@ -140,6 +150,7 @@ extension Inboxes: ShardComponent {
             guard erasure.user.count <= LeaderboardDefinition.userByteCountMax else { return }
             erasure.removeNotes(InboxNote.marks(of: erasure.user))
             erasure.removeNotes(InboxNote.records(of: erasure.user))
+            erasure.removeNotes(InboxNote.verdicts(of: erasure.user))
         case .creation, .redefinition, .reranking, .deletion, .undeletion, .partialRestore, .projectErasure, .purge,
             .closing, .rewrite, .retirement, .levelClear:
             break

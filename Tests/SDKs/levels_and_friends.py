@@ -238,6 +238,15 @@ class Friends(Stage):
         self.typed("leave_circle", circle)
         self.driver.hear({"event": "reconnecting", "error": "unknown_circle"})
 
+    def test_the_inbox_has_verdicts(self) -> None:
+        self.start_rally({"runs": {"verify": {"by": "moderator"}}})
+        self.typed("submit", user=self.me, score="70", gives={"pending": True})
+        (run,) = self.ask("GET", f"{BOARD}/runs")["runs"]
+        self.ask("POST", f"{BOARD}/runs/{run['id']}/verdict", {"verdict": "reject", "reason": "Spliced"})
+        inbox = self.typed("inbox", gives={"runs": [{"id": run["id"], "leaderboard": "race", "scores": [70], "reason": "Spliced"}]})
+        self.typed("mark_inbox_read", inbox["receipt"])
+        self.typed("inbox", gives={"runs": []})
+
     def drop_requests(self, containing: str) -> None:
         self.proxy.otherwise = lambda seen: "drop" if containing in seen.path else "pass"
 

@@ -39,6 +39,16 @@ class Social(Stage):
         run("tsc", "--strict", "--skipDefaultLibCheck", "--module", "node16", "--target", "es2022", "social.mts", cwd=folder)
         run(*program("javascript", "import './social.mjs'", folder))
 
+    def test_the_inbox_has_verdicts(self) -> None:
+        self.play("""
+            await ann.lap('alps', 30)
+            const { runs: [waiting] } = await cup.runs()
+            await cup.decideRun(waiting.id, 'reject', 'Spliced')
+            const told: unknown[] = []
+            for (const _ of [1, 2]) await ann.readInbox(() => {}, { onRun: run => told.push(run) })
+            same(told, [await ann.cup.run(waiting.id)])
+        """, "runs", runs={"verify": {"by": "moderator"}})
+
     def test_levels_have_outcomes_standings_rewards_and_their_own_place_in_a_full_queue(self) -> None:
         self.enter_test_project()
         rewards = [{"name": "gold", "rank": 1, "dimension": "track", "prize": {"gold_coins": 1}},

@@ -11,7 +11,7 @@ export { LaurelError, browserStore, playerToken } from './social.js'
 
 // Left out of the public types.
 const internals = /** @type {any} */ ({ ...core, ...social })
-const { LaurelError, convert, isPassing, randomKey, search, segment } = internals
+const { LaurelError, convert, isPassing, randomKey, runOf, search, segment } = internals
 
 export class Laurel extends internals.Laurel {
   /** @type {Watchers} */
@@ -164,7 +164,3 @@ class Leaderboard extends internals.Leaderboard {
 const isWaiting = run => run.state === 'pending' || run.state === 'review'
 /** @param {RecordedRun} [run] */
 const hasFailed = run => run?.state === 'rejected' || run?.state === 'expired'
-
-// The names of dimensions are the game's own.
-/** @param {Fields} json */
-const runOf = ({ dimensions, ...rest }) => ({ windows: [], levels: [], ...convert(rest), dimensions: dimensions ?? {} })

@@ -5,6 +5,7 @@ from datetime import datetime
 from typing import Self
 
 from ._account import Player
+from ._runs import RecordedRun
 from ._values import Document, Entry, RankingName, moment
 
 
@@ -115,8 +116,10 @@ class InboxPage:
     rewards: list[ClaimableReward]
     receipt: str | None
     next_cursor: str | None  # An empty page can have one too.
+    runs: list[RecordedRun] = field(default_factory=list)  # Those with a verdict that the player hasn't read.
 
     @classmethod
     def of(cls, page: Document) -> Self:
         rewards = list(map(ClaimableReward.of, page["rewards"]))
-        return cls(list(map(Overtaking.of, page["overtaken"])), rewards, page["receipt"], page["next"])
+        runs = list(map(RecordedRun.of, page.get("runs", [])))
+        return cls(list(map(Overtaking.of, page["overtaken"])), rewards, page["receipt"], page["next"], runs)

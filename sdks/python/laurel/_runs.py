@@ -65,6 +65,7 @@ class RecordedRun(Scored):
     started_at: datetime | None
     expires_at: datetime | None  # When it stops waiting.
     decided_at: datetime | None
+    leaderboard: str
     windows: list[WindowPlace] = field(default_factory=list, kw_only=True)
     """As in a `Place`. Until the run is accepted, the ranks are those that it would have had on arrival."""
     levels: list[LevelPlace] = field(default_factory=list, kw_only=True)
@@ -75,7 +76,7 @@ class RecordedRun(Scored):
             scores(row), row["id"], row["user"], row["state"], row["ranked"], datetime.fromisoformat(row["at"]),
             row.get("dimensions") or {}, row.get("display"), row.get("seed"), row.get("metadata"), row.get("build"),
             row.get("attachment_bytes"), row.get("reason"), moment(row.get("started_at")), moment(row.get("expires_at")),
-            moment(row.get("decided_at")), windows=list(map(WindowPlace.of, row.get("windows", []))),
+            moment(row.get("decided_at")), row["leaderboard"], windows=list(map(WindowPlace.of, row.get("windows", []))),
             levels=list(map(LevelPlace.of, row.get("levels", []))))
 
 

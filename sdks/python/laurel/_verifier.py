@@ -27,7 +27,6 @@ HEADERS = {"Content-Type": "application/json"}
 
 @dataclass(frozen=True)
 class PendingRun(RecordedRun):
-    leaderboard: str
     attachment: bytes  # The recording. Empty if the score had no attachment.
 
 
@@ -127,7 +126,7 @@ def decide(body: bytes, check: Check) -> Document:
         if data.get("test"):
             return {"verdict": "review"}
         attachment = base64.b64decode(data.get("attachment", ""), validate=True)
-        run = PendingRun(**vars(RecordedRun.of(data)), leaderboard=data["leaderboard"], attachment=attachment)
+        run = PendingRun(**vars(RecordedRun.of(data)), attachment=attachment)
     except (AttributeError, KeyError, TypeError, ValueError):
         raise RefusalError(400, "The body isn't an event with a run.") from None
     result = check(run)

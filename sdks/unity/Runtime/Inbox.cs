@@ -9,6 +9,8 @@ namespace Laurel
     {
         public readonly IReadOnlyList<Overtaking> Overtaken;
         public readonly IReadOnlyList<ClaimableReward> Rewards;
+        /// <summary>The player's runs with a verdict that they haven't read.</summary>
+        public readonly IReadOnlyList<RecordedRun> Runs;
         public readonly string Receipt;
         /// <summary>Null on the last page. An empty page can have one too.</summary>
         public readonly string NextCursor;
@@ -17,6 +19,7 @@ namespace Laurel
         {
             Overtaken = json.List("overtaken", each => new Overtaking(each));
             Rewards = json.List("rewards", each => new ClaimableReward(each));
+            Runs = json.OptionalList("runs", each => new RecordedRun(each));
             Receipt = json.Text("receipt");
             NextCursor = json.Text("next");
         }

@@ -28,7 +28,7 @@ namespace Laurel
 
     public sealed class RecordedRun
     {
-        public readonly string Id, User;
+        public readonly string Id, Leaderboard, User;
         /// <summary>unverified, pending (waits for your server), review (waits for a moderator), accepted, rejected or expired.</summary>
         public readonly string State;
         /// <summary>The score was entered before it had a verdict.</summary>
@@ -52,6 +52,7 @@ namespace Laurel
         internal RecordedRun(object json)
         {
             Id = json.Text("id");
+            Leaderboard = json.Text("leaderboard");
             User = json.Text("user");
             State = json.Text("state");
             if (State == null) throw LaurelException.BadAnswer(null);

@@ -3,6 +3,8 @@ import Foundation
 public struct InboxPage: Sendable, Hashable {
     public let overtaken: [Overtaking]
     public let rewards: [ClaimableReward]
+    /// The player's runs with a verdict that they haven't read.
+    public let runs: [RecordedRun]
     public let receipt: String?
     /// Nil on the last page. An empty page can have one too.
     public let nextCursor: String?
@@ -10,6 +12,7 @@ public struct InboxPage: Sendable, Hashable {
     init(_ json: JSON) throws {
         overtaken = try json["overtaken"].list(Overtaking.init)
         rewards = try json["rewards"].list(ClaimableReward.init)
+        runs = try (json["runs"].array ?? []).map(RecordedRun.init)
         receipt = json["receipt"].string
         nextCursor = json["next"].string
     }

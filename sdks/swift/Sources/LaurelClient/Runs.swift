@@ -39,6 +39,7 @@ public struct RecordedRun: Sendable, Hashable {
     }
 
     public let id: String
+    public let leaderboard: String
     public let user: String
     public let state: State
     /// The score was entered before it had a verdict.
@@ -64,6 +65,7 @@ public struct RecordedRun: Sendable, Hashable {
 
     init(_ json: JSON) throws {
         id = try required(json["id"].string)
+        leaderboard = try required(json["leaderboard"].string)
         user = try required(json["user"].string)
         state = try required(json["state"].string.flatMap(State.init))
         isRanked = json["ranked"] == true

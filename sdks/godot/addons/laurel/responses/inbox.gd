@@ -4,6 +4,8 @@ extends LaurelResponse
 
 var overtaken: Array[Overtaking]
 var rewards: Array[ClaimableReward]
+## The player's runs with a verdict that they haven't read.
+var runs: Array[LaurelRun]
 var receipt: String
 ## Pass it as "cursor" until it is empty, also after a page without items.
 var next_cursor: String

@@ -3,6 +3,7 @@ extends LaurelScored
 ## A score with its evidence and its verdict.
 
 var id: String
+var leaderboard: String
 var user: String
 ## unverified, pending (waits for your server), review (waits for a moderator), accepted, rejected
 ## or expired.

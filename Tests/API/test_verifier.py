@@ -1,9 +1,11 @@
 """Pending runs reach a verifier on a loopback port, and its responses decide them."""
 
 import base64
+import contextlib
 import hmac
 import json
 import random
+import sqlite3
 import threading
 
 from fixtures.mail import OWNER, MailTest
@@ -14,7 +16,7 @@ from movable_clock import MovableClock
 from player_tokens import token
 from processes import run as execute
 from visitors import Visitor
-from waiting import eventually
+from waiting import PATIENCE, eventually
 
 BOARD, PROJECT = "/v1/leaderboards/race", "/projects/default"
 
@@ -83,7 +85,7 @@ class Push(MailTest):
         request = self.verifier.about("ann")[0]
         expected = {"id": early["id"], "seed": early["seed"], "score": 7, "metadata": {"car": "red"}}
         self.assertEqual({name: request["data"][name] for name in expected}, expected)
-        self.assertEqual(request["data"]["attachment"], recording)
+        self.assertEqual((request["data"]["attachment"], request["headers"]["accept-encoding"]), (recording, "identity"))
         signed = f"{request['id']}.{request['headers']['webhook-timestamp']}.".encode() + request["body"]
         code = hmac.digest(base64.b64decode(endpoint["secret"].removeprefix("whsec_")), signed, "sha256")
         self.assertEqual(request["headers"]["webhook-signature"], f"v1,{base64.b64encode(code).decode()}")
@@ -180,6 +182,65 @@ class Push(MailTest):
         self.assertTrue(self.verifier.about("test")[0]["data"]["test"])
         eventually(lambda: self.ranked() == ["a", "ann", "b", "c", "d", "e"])
 
+    def test_runs_that_hang_the_verifier_do_not_delay_an_honest_one(self) -> None:
+        path = self.subscribe()["path"]
+        self.verifier.responses = {f"guest{number}": None for number in range(20)}
+        for user in self.verifier.responses:
+            self.play(user)
+        self.await_state(self.play("ann"), "accepted")
+        eventually(lambda: self.ask("GET", f"{path}/deliveries?state=delivered")["items"])
+        # None of them had to time out first.
+        self.assertEqual(self.ask("GET", f"{path}/deliveries?state=failed")["items"], [])
+        eventually(lambda: len(self.verifier.requests) == 21)
+
+    def test_a_deferred_run_is_sent_again_when_its_leaderboard_comes_back(self) -> None:
+        self.subscribe()
+        self.verifier.responses = {"ann": (202, "")}
+        self.play("ann")
+        self.node.catch_up("runs")
+        for count, (method, away, back) in enumerate((("DELETE", "", "/undelete"), ("POST", "/clear", "/undo-clear")), 2):
+            client = self.connect()
+            client.request(method, BOARD + away, headers={"X-Api-Key": self.key})
+            self.assertLess(client.getresponse().status, 300)
+            self.assertNotIn("code", self.ask("POST", BOARD + back))
+            self.node.catch_up("runs")
+            self.assertEqual(len(self.verifier.about("ann")), count)
+        self.assertEqual(len({each["id"] for each in self.verifier.about("ann")}), 1)
+
+    def test_a_reopened_run_is_sent_again_as_a_new_event(self) -> None:
+        path = self.subscribe()["path"]
+        self.verifier.responses = {"ann": (202, "")}
+        run = self.play("ann")
+        self.expect(run, "pending")
+        self.ask("POST", f"{BOARD}/runs/{run['id']}/verdict", {"verdict": "reject"})
+        self.verifier.responses = {}
+        self.assertEqual(self.ask("POST", f"{BOARD}/runs/reopen", {"run": run["id"]})["reopened"], 1)
+        self.expect(run, "accepted")
+        self.assertEqual(len({each["id"] for each in self.verifier.about("ann")}), 2)
+        self.assertEqual(len(self.ask("GET", f"{path}/deliveries?state=delivered")["items"]), 2)
+
+    def test_a_deferred_run_that_fails_later_is_listed_as_failed_and_counts_once(self) -> None:
+        path = self.subscribe()["path"]
+        self.verifier.responses = {"ann": (202, "")}
+        self.play("ann")
+        for response, state in (((202, ""), "delivered"), ((500, ""), "failed"), (ACCEPT, "delivered")):
+            self.verifier.responses = {"ann": response}
+            self.ask("POST", f"{path}/resume", {})
+            self.node.catch_up("runs")
+            self.assertEqual([each["state"] for each in self.ask("GET", f"{path}/deliveries")["items"]], [state])
+        with contextlib.closing(sqlite3.connect(self.node.data / "history.sqlite", PATIENCE)) as history:
+            self.assertEqual(history.execute("SELECT total FROM history_delivered").fetchall(), [(1,)])
+
+    def test_diagnostics_name_a_paused_verifier_while_runs_wait_for_it(self) -> None:
+        endpoint = self.subscribe()
+        self.ask("POST", f"{endpoint['path']}/pause")
+        run = self.play("ann")
+        self.node.catch_up("runs")
+        self.assertIn(f"verifier {endpoint['id']} is paused", str(self.ask("GET", "/admin/v1/diagnostics")))
+        self.ask("POST", f"{endpoint['path']}/resume", {})
+        self.expect(run, "accepted")
+        self.assertNotIn("is paused", str(self.ask("GET", "/admin/v1/diagnostics")))
+
     def test_a_run_in_flight_survives_a_kill_a_lost_history_and_a_deletion(self) -> None:
         self.subscribe()
         self.verifier.responses = {"ann": None}
@@ -258,6 +319,40 @@ class Push(MailTest):
         self.subscribe()
         self.assertEqual(self.ask("POST", "/admin/v1/databases/accept-loss")["accepted"], ["older_control"])
         self.await_state(run, "accepted")
+        self.assertEqual([each["path"] for each in self.verifier.about("ann")], ["/verify"])
+
+    def lose_a_change(self, path: str, **body: object) -> None:
+        """Patches something with the admin API, and then puts the control database back while the node is stopped."""
+        self.node.stop()
+        saved = {file: file.read_bytes() for file in self.node.data.glob("control.sqlite*")}
+        self.boot()
+        self.administer("PATCH", path, **body)
+        self.node.stop()
+        for file in self.node.data.glob("control.sqlite*"):
+            file.unlink()
+        for file, contents in saved.items():
+            file.write_bytes(contents)
+
+    def test_an_older_control_database_holds_no_verifier_that_it_has_not_changed(self) -> None:
+        self.subscribe()
+        self.administer("POST", "/tenants", id="other", name="Other", plan="unlimited")
+        self.lose_a_change("/tenants/other", name="Renamed")
+        # The second start finds the loss in the database.
+        for user in ("ann", "bob"):
+            self.boot()
+            self.assertIn("lost changes", str(self.ask("GET", "/admin/v1/diagnostics")))
+            self.expect(self.play(user), "accepted")
+            self.node.stop()
+
+    def test_a_studio_can_replace_a_verifier_that_is_on_hold(self) -> None:
+        path = self.subscribe("/former")["path"]
+        self.lose_a_change(path.removeprefix("/admin/v1"), url=f"{self.origin}/moved")
+        self.boot()
+        run = self.play("ann")
+        self.expect(run, "pending")
+        self.ask("DELETE", path)
+        self.subscribe()
+        self.expect(run, "accepted")
         self.assertEqual([each["path"] for each in self.verifier.about("ann")], ["/verify"])
 
     def test_a_copy_and_a_node_without_a_history_call_nobody_but_take_verdicts(self) -> None:

@@ -8,6 +8,8 @@ package struct KnownDatabases: Codable, Equatable, Sendable {
     package var formerInstallation: Int64?
     /// Of the control database.
     package var revision: Int64 = 0
+    /// At that revision, or before a loss that the operator hasn't accepted. Nil in the files of 0.3.0.
+    package var verifiers: KnownVerifiers?
     /// The last record of each shard that the history had stored.
     package var historyRecords: [Int: UInt64] = [:]
     fileprivate let isPostgres: Bool
@@ -35,6 +37,7 @@ extension DataDirectory {
         // `openControl` guards the change between SQLite and Postgres.
         if stored.isPostgres == known.isPostgres {
             (known.installation, known.revision) = (stored.installation, stored.revision)
+            known.verifiers = stored.verifiers
         } else {
             known.formerInstallation = stored.installation
         }

@@ -175,7 +175,10 @@ extension Components: ShardHooks {
         shard.adoptions.noteDeletion(of: key, &record)
     }
 
-    static func didDelete(_ number: UInt32, from shard: Shard) { shard.dimensionValues.sweeps[number] = nil }
+    static func didDelete(_ number: UInt32, from shard: Shard) {
+        shard.dimensionValues.sweeps[number] = nil
+        shard.runs.forgetReturns(of: number)
+    }
 
     static func willRemove(
         _ user: UnsafeRawBufferPointer, from leaderboard: Leaderboard, includingSealed: Bool, in shard: Shard

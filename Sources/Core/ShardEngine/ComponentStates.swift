@@ -20,6 +20,8 @@ struct ShardStates: ~Copyable {
     var rejections: Set<LeaderboardKey> = []
     /// Those that may have held results.
     var heldResults: Set<LeaderboardKey> = []
+    /// How often a leaderboard with pending runs has entered or left the trash, by its number.
+    var runReturns: [UInt32: Int] = [:]
     var adoptions = Adoptions.State()
     var atomicSubmissions = AtomicSubmissions.State()
     var transactions: [[UInt8]] = []

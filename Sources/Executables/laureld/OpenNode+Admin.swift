@@ -188,7 +188,7 @@ extension OpenNode {
             }
         }
         hooks.acceptDatabaseLosses = { try await control.watch.acceptLosses($0) }
-        hooks.hasLostChanges = { control.watch.hasLostChanges }
+        hooks.isOnHold = { control.watch.isOnHold($0) }
         hooks.grace = control.grace
         hooks.auditWriter = control.audit
         hooks.logger = context.logger

@@ -13,6 +13,7 @@ import Routing
 import SQLDatabases
 import ServiceLifecycle
 import ShardModel
+import Telemetry
 import Tenancy
 import UseCases
 import Webhooks
@@ -159,17 +160,26 @@ extension OpenNode {
         let watch = control.watch
         let runSender = RunSender(
             sender, service: service, logger: context.logger,
-            backlogs: { await node.ownRunBacklogs().filter { directory.openProject($0.leaderboard.project) != nil } },
+            backlogs: {
+                await node.ownRunBacklogs().filter { directory.openProject($0.backlog.leaderboard.project) != nil }
+            },
             dueWork: { await node.pendingDueWork(of: $0) },
             // An older database may name a verifier that was deleted because it can't be trusted.
-            isOnHold: { watch.hasLostChanges },
+            isOnHold: { watch.isOnHold($0) },
             decide: { run, verdict, key, endpoint in
                 guard let project = directory.openProject(key.project),
                     project.settings.endpoints.verifier(of: key.id)?.id == endpoint
                 else { throw ServiceError.unavailable("\(endpoint) is no longer the verifier", retryAfter: 1) }
                 try await actions.decidePendingRun(run, verdict, of: key, by: endpoint, in: project)
             },
-            warn: { try await warnings?.warn(of: $0, since: $1, verifier: $2, isOnHold: watch.hasLostChanges) })
+            warn: { backlog, since, verifier in
+                let isOnHold = verifier.map(watch.isOnHold) ?? false
+                try await warnings?.warn(of: backlog, since: since, verifier: verifier, isOnHold: isOnHold)
+            })
+        context.checks.add { [weak runSender] in
+            guard let paused = await runSender?.pausedVerifiers() else { return [] }
+            return WebhookHealth.faults(ofPaused: paused) { directory.openProject($0)?.tenant.text }
+        }
         jobs.add("verifying runs", runSender.rounds, to: .runs) {
             directory.endpoints[$0]?.contains(where: \.isVerifier) == true
         }

@@ -22,6 +22,8 @@ struct HTTPMessenger: Messenger {
         let policy = AddressPolicy { [rules] in rules.problem(with: $0, isSecure: address.isSecure) == nil }
         var request = OutgoingRequest("POST", address.encodedText, policy: policy, timeout: timeout)
         request.headers = message.headers
+        // Without it, any coding is allowed (RFC 9110, 12.5.3).
+        if message.expectsVerdict { request.headers.append(("accept-encoding", "identity")) }
         request.body = message.body
         request.payer = message.project
         request.responseByteCountMax = Self.answerByteCountMax

@@ -51,6 +51,19 @@ package final class WebhookHealth: Sendable {
         }
     }
 
+    /// - Parameter verifiers: those for which runs are waiting, by project
+    package static func faults(ofPaused verifiers: [String: Set<EndpointID>], tenant: (_ project: String) -> String?)
+        -> [Fault]
+    {
+        verifiers.keys.filter { tenant($0) == operatorTenant }.sorted().flatMap { project in
+            verifiers[project, default: []].map(\.text).sorted().map { id in
+                Fault(
+                    .webhooks, "Runs of project \(project) are waiting, because their verifier \(id) is paused.",
+                    advice: "Run laurel webhooks resume, or decide the runs before they expire.")
+            }
+        }
+    }
+
     /// - Parameter projects: those for which this node sends now, so that removed endpoints don't count
     package func faults(of projects: [Project], at now: Duration) -> [Fault] {
         let all = attempts.withLock { $0 }

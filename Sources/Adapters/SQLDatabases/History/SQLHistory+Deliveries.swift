@@ -49,15 +49,19 @@ extension SQLHistory: DeliveryStore {
         try await write { (connection) throws(SQLError) in
             var counts: [String: Int] = [:]
             for (delivery, attempt) in results {
+                // A deferred run can be sent again, and fail.
+                let mayRelapse = delivery.isRun && delivery.state == .failed
                 let found = try connection.run(
                     "UPDATE history_deliveries SET state = $1, attempts = $2, first_attempt = $3, next_attempt = $4,"
                         + " last_status = $5, last_milliseconds = $6, last_problem = $7"
-                        + " WHERE project = $8 AND endpoint = $9 AND event = $10 AND state <> 'delivered'"
-                        + " RETURNING event",
+                        + " WHERE project = $8 AND endpoint = $9 AND event = $10"
+                        + (mayRelapse ? "" : " AND state <> 'delivered'") + " RETURNING event",
                     delivery.progress + delivery.endpoint.values + [.text(delivery.event)])
                 // The endpoint was removed, the person was erased, or this was noted before.
                 if found.isEmpty { continue }
-                if delivery.state == .delivered { counts[delivery.endpoint.project, default: 0] += 1 }
+                if delivery.state == .delivered, try !connection.hasCounted(delivery) {
+                    counts[delivery.endpoint.project, default: 0] += 1
+                }
                 try connection.run(
                     "INSERT INTO history_attempts (project, endpoint, event, at, status, milliseconds, problem, answer)"
                         + " VALUES ($1, $2, $3, $4, $5, $6, $7, $8) ON CONFLICT DO NOTHING",
@@ -230,6 +234,16 @@ extension SQLConnection {
         try run(each: deliveries.map(\.values)) {
             "INSERT INTO history_deliveries (\(Delivery.columns)) VALUES \($0) ON CONFLICT DO NOTHING"
         }
+    }
+
+    /// A run counts once, even if it has failed between two successes.
+    fileprivate func hasCounted(_ delivery: Delivery) throws(SQLError) -> Bool {
+        guard delivery.isRun else { return false }
+        return try !run(
+            "SELECT at FROM history_attempts WHERE project = $1 AND endpoint = $2 AND event = $3"
+                + " AND status BETWEEN 200 AND 299 AND problem IS NULL LIMIT 1",
+            delivery.endpoint.values + [.text(delivery.event)]
+        ).isEmpty
     }
 
     /// Tells the sender of a change. A person's request also ends a rest.

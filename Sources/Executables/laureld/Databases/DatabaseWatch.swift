@@ -24,6 +24,9 @@ final class DatabaseWatch: Sendable {
         var history: WatchedHistory?
         var files: [DatabaseFile] = []
         var saved: KnownDatabases
+        var verifiers: KnownVerifiers
+        /// Whether the node has read the control database since it started, and found no loss.
+        var hasKeptUp = false
         var logged: [Fault] = []
 
         var losses: [DatabaseLoss: Timestamp] { pending.merging(stored ?? [:]) { $1 } }
@@ -39,7 +42,8 @@ final class DatabaseWatch: Sendable {
         (self.context, self.directory) = (context, directory)
         (identity, store) = (control.identity, control.store)
         let file = context.directory.controlFile(context.settings).map { DatabaseFile(.control, path: $0) }
-        state = Mutex(State(files: file.map { [$0] } ?? [], saved: control.known))
+        let verifiers = control.known.verifiers ?? KnownVerifiers(among: [WebhookEndpoint]())
+        state = Mutex(State(files: file.map { [$0] } ?? [], saved: control.known, verifiers: verifiers))
     }
 
     var known: KnownDatabases { state.withLock { $0.saved } }
@@ -67,9 +71,18 @@ final class DatabaseWatch: Sendable {
     }
 
     /// Whether the control database is known to have gone back, and the operator hasn't accepted that.
-    var hasLostChanges: Bool {
+    private var hasLostChanges: Bool {
         noteControlLoss()
         return state.withLock { $0.losses[.olderControl] != nil }
+    }
+
+    /// Whether lost changes may have deleted or changed a verifier.
+    func isOnHold(_ verifier: WebhookEndpoint) -> Bool {
+        noteControlLoss()
+        return state.withLock { state in
+            guard let time = state.losses[.olderControl] else { return false }
+            return !state.verifiers.vouches(for: verifier, despiteLossAt: time)
+        }
     }
 
     /// False while the control database may lack an undeletion or a plan's upgrade, which makes deleting unsafe.
@@ -119,7 +132,7 @@ final class DatabaseWatch: Sendable {
             let isDurable = isHistoryClosed || !state.withLock { $0.files.contains { $0.kind == .history } }
             known.historyRecords = isDurable ? records : records.mapValues { _ in 0 }
         }
-        noteControlLoss()
+        known.verifiers = updateVerifiers()
         // The old numbers are the only lasting evidence of a pending loss.
         guard state.withLock({ [known] in $0.pending.isEmpty && $0.saved != known }) else { return }
         do {
@@ -130,8 +143,34 @@ final class DatabaseWatch: Sendable {
         }
     }
 
+    private func updateVerifiers() -> KnownVerifiers {
+        // In this order, since the directory reports a loss before it shows the older records.
+        let present = directory.revision == nil ? nil : KnownVerifiers(among: directory.endpoints.values.joined())
+        noteControlLoss()
+        return state.withLock { state in
+            if let present, state.stored != nil, state.losses[.olderControl] == nil {
+                (state.verifiers, state.hasKeptUp) = (present, true)
+            }
+            return state.verifiers
+        }
+    }
+
     private func noteControlLoss() {
-        if [identity.takeLoss(), directory.takeLoss()].contains(true) { note(.olderControl) }
+        state.withLock { state in
+            let (wasStopped, before) = (identity.takeLoss(), directory.takeLoss().map { KnownVerifiers(among: $0) })
+            guard wasStopped || before != nil else { return }
+            if !state.hasKeptUp, context.settings.cluster.name != nil {
+                // Other nodes may have made changes while this one was stopped.
+                state.verifiers = KnownVerifiers(among: [WebhookEndpoint]())
+            } else if let before, state.hasKeptUp, state.losses[.olderControl] == nil {
+                state.verifiers = before
+            } else if let before {
+                state.verifiers.keepOnly(before)
+            }
+            let now = SystemClock().now()
+            state.verifiers.lossNoticedAt = now.milliseconds
+            state.pending[.olderControl] = state.pending[.olderControl] ?? now
+        }
     }
 
     private func note(_ loss: DatabaseLoss) {

@@ -32,7 +32,7 @@ extension Fault {
             self.init(
                 .control,
                 "The control database has lost changes, as after a failover or restore (noticed at \(time)). "
-                    + "Purging and trimming are paused, and no runs are sent to verifiers.",
+                    + "Purging and trimming are paused, and verifiers that may have changed get no runs.",
                 advice: "Repeat the lost changes, some of which the nodes' logs name. Then \(Self.accept).")
         case .olderHistory:
             self.init(

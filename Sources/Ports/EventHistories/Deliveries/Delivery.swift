@@ -54,6 +54,9 @@ extension Delivery {
 
     package var isBulk: Bool { Self.bulkTypes.contains(type) }
 
+    /// Whether it only lists the attempts at a run, which is sent from its shard.
+    package var isRun: Bool { type == "run.pending" && details == nil }
+
     /// What an endpoint gets of an event: the event itself or, of a score, the entries among the first `topCount`.
     package static func all(
         of event: EventDocument, at place: EventPlace, topCount: Int, to endpoint: EndpointKey, queuedAt: Timestamp

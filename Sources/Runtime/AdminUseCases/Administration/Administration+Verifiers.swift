@@ -10,7 +10,7 @@ package enum VerifierStatus: Hashable, Sendable {
     case missing
     /// This installation is a restored copy, which calls nobody.
     case copy
-    /// The control database has lost changes, possibly the endpoint's deletion.
+    /// The control database has lost changes, which may have changed or deleted the endpoint.
     case onHold(EndpointID)
     case paused(EndpointID)
     /// The latest run failed. The reason is a sentence.
@@ -23,9 +23,10 @@ extension Administration {
         -> VerifierStatus
     {
         let endpoints = try await project(id, call).settings.endpoints
-        guard hasWebhooks, let endpoint = endpoints.verifier(of: leaderboard)?.id else { return .missing }
+        guard hasWebhooks, let verifier = endpoints.verifier(of: leaderboard) else { return .missing }
+        let endpoint = verifier.id
         if hooks.isCopy { return .copy }
-        if hooks.hasLostChanges() { return .onHold(endpoint) }
+        if hooks.isOnHold(verifier) { return .onHold(endpoint) }
         let key = EndpointKey(project: id.text, id: endpoint.text)
         return try await asking { store in
             if try await store.standings(in: id.text)[key]?.pause != nil { return .paused(endpoint) }
@@ -39,9 +40,6 @@ extension Administration {
 }
 
 extension Delivery {
-    /// Whether it only lists the attempts at a run, which is sent from its shard.
-    var isRun: Bool { type == WebhookEndpoint.runType && details == nil }
-
     /// Turns a test message into one for a verifier.
     mutating func becomeTestRun() {
         let time = JSONValue.string("\(queuedAt)")

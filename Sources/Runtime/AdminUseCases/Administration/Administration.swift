@@ -67,8 +67,8 @@ package final class Administration: Sendable {
         package var backupStatus: @Sendable () -> BackupStatus? = { nil }
         /// Whether the installation was restored as a copy of another.
         package var isCopy = false
-        /// Whether the control database has a loss that the operator hasn't accepted.
-        package var hasLostChanges: @Sendable () -> Bool = { false }
+        /// Whether a loss of the control database, which the operator hasn't accepted, may have changed a verifier.
+        package var isOnHold: @Sendable (_ verifier: WebhookEndpoint) -> Bool = { _ in false }
         package var partialRestore: PartialRestoreHooks?
         package var payments = PaymentHooks()
         /// Prepares the parts of a project's export.

@@ -3,10 +3,10 @@ package import ShardModel
 
 extension Node {
     /// The leaderboards with waiting runs in the shards that this node owns.
-    package func ownRunBacklogs() async -> [RunBacklog] {
+    package func ownRunBacklogs() async -> [OwnRunBacklog] {
         guard let shards = try? shards() else { return [] }
-        let found: [[RunBacklog]] = await shards.inspect {
-            $0.mayDoOwnWork && !$0.state.isLent ? $0.shard.runs.backlogs(project: nil) : []
+        let found: [[OwnRunBacklog]] = await shards.inspect {
+            $0.mayDoOwnWork && !$0.state.isLent ? $0.shard.runs.ownBacklogs() : []
         }
         return Array(found.joined())
     }

@@ -55,7 +55,8 @@ extension AccessDirectory {
     /// Logs once for each loss.
     func noteLoss(upTo revision: Int64) {
         if hasNotedLoss.exchange(true, ordering: .relaxed) { return }
-        hasUnreportedLoss.store(true, ordering: .relaxed)
+        let known = projects.flatMap(\.project.settings.endpoints)
+        unreportedLoss.withLock { $0 = $0 ?? known }
         logger.warning(
             "the control database has lost changes up to revision \(revision), as after a failover or restore; reading it again"
         )

@@ -57,7 +57,8 @@ package final class AccessDirectory: Service {
     let isForeign = Atomic(false)
     /// True from the discovery of lost changes until all records have been read again.
     let hasNotedLoss = Atomic(false)
-    let hasUnreportedLoss = Atomic(false)
+    /// All endpoints as they were before a loss that isn't reported yet.
+    let unreportedLoss = Mutex<[WebhookEndpoint]?>(nil)
     /// The origins of all projects, with the generation that they are from.
     let knownOrigins = Mutex((generation: UInt64.max, origins: Set<String>()))
     /// Those by slug, with the generation that they are from.
@@ -110,8 +111,8 @@ package final class AccessDirectory: Service {
     /// The last one that was read. Nil while all records have to be read.
     package var revision: Int64? { position.withLock { $0?.revision } }
 
-    /// Whether the database was found to have lost changes since the last call.
-    package func takeLoss() -> Bool { hasUnreportedLoss.exchange(false, ordering: .relaxed) }
+    /// If the database was found to have lost changes since the last call, returns all endpoints as they were before.
+    package func takeLoss() -> [WebhookEndpoint]? { unreportedLoss.withLock { exchange(&$0, with: nil) } }
 
     // MARK: Refreshing
 

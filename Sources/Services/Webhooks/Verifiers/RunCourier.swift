@@ -30,7 +30,9 @@ struct RunCourier: Sendable {
         while let after = cursor {
             let filter = RunFilter(state: .pending, limit: RunFilter.limitMax, after: after)
             let page = try await service.answer(RunsQuestion(key, filter)).value
-            entries += page.runs.map { RunQueue.Entry(id: $0.id, user: $0.user, byteCount: $0.attachmentByteCount) }
+            entries += page.runs.map {
+                RunQueue.Entry(id: $0.id, user: $0.user, byteCount: $0.attachmentByteCount, expiresAt: $0.expiresAt)
+            }
             cursor = page.next
         }
         return entries
@@ -39,8 +41,9 @@ struct RunCourier: Sendable {
     /// Throws if the shard is unavailable.
     func send(_ entry: RunQueue.Entry, of key: LeaderboardKey, to endpoint: WebhookEndpoint) async throws -> Report {
         guard let run = try await pendingRun(entry.id, of: key) else { return Report(outcome: .gone) }
-        // A run's own ID is unique only within its leaderboard.
-        let id = "evt_\(run.id)_\(String(ShardMap.hash(of: key) ^ UInt64(bitPattern: run.at.milliseconds), radix: 16))"
+        // A run's own ID is unique only within its leaderboard, and a reopened run must not look like a duplicate.
+        let time = run.expiresAt ?? run.at
+        let id = "evt_\(run.id)_\(String(ShardMap.hash(of: key) ^ UInt64(bitPattern: time.milliseconds), radix: 16))"
         guard let body = try await body(of: run, on: key, id: id) else { return Report(outcome: .gone) }
         let answer = try await messenger.send(
             body, id: id, to: endpoint, of: key.project, expectsVerdict: true, at: clock.now())

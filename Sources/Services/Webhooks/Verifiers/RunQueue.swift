@@ -1,15 +1,23 @@
+import Leaderboards
 import ShardModel
 
 /// Decides which of a leaderboard's pending runs goes to the verifier next.
 ///
 /// Any player can submit a run that makes the verifier crash or hang. So runs don't wait for one another, new runs go
 /// before retries, and players take turns, with one request at a time. After a failure, all of that player's runs count
-/// as retries.
+/// as retries. A slow request gives up its place, and then counts only towards the project's total.
 struct RunQueue {
+    /// A run that is reopened waits a second time, with another deadline.
+    struct Wait: Hashable {
+        let id: RunID
+        let expiresAt: Timestamp?
+    }
+
     struct Entry {
         let id: RunID
         let user: [UInt8]
         let byteCount: Int
+        var expiresAt: Timestamp?
         /// Scheduled attempts that failed.
         var failureCount = 0
         var attemptCount = 0
@@ -20,6 +28,8 @@ struct RunQueue {
         /// Nil unless it was sent since the last `hurry`.
         var sentAt: Duration?
         var hurryCount = 0
+
+        var wait: Wait { Wait(id: id, expiresAt: expiresAt) }
     }
 
     enum Outcome {
@@ -30,7 +40,10 @@ struct RunQueue {
         case postponed
     }
 
-    static let requestCountMax = 8
+    /// For requests that aren't slow.
+    static let placeCount = 8
+    /// A request is slow once it has been in flight for this long.
+    static let patience = Duration.seconds(1)
     /// The webhooks' schedule stays at its third wait, because players are waiting and runs expire.
     private static let scheduleLength = 3
     /// Another leaderboard's response doesn't wake this queue.
@@ -39,8 +52,8 @@ struct RunQueue {
     private static let shortRest = Duration.seconds(4)
 
     private var entries: [Entry] = []
-    /// The players with a request in flight.
-    private var busy: Set<[UInt8]> = []
+    /// The players with a request in flight, and when it was sent.
+    private var busy: [[UInt8]: Duration] = [:]
     /// The players whose last request failed.
     private var failing: Set<[UInt8]> = []
     private var successCount = 0
@@ -61,13 +74,14 @@ struct RunQueue {
 
     /// Takes the shard's list, and keeps what it knows of those runs, including their order.
     mutating func replace(with pending: [Entry]) {
-        let (known, listed) = (Set(entries.map(\.id)), Set(pending.map(\.id)))
-        entries = entries.filter { listed.contains($0.id) } + pending.filter { !known.contains($0.id) }
+        let (known, listed) = (Set(entries.map(\.wait)), Set(pending.map(\.wait)))
+        entries = entries.filter { listed.contains($0.wait) } + pending.filter { !known.contains($0.wait) }
         searchAt = .zero
         if !failing.isEmpty { failing.formIntersection(pending.map(\.user)) }
     }
 
-    /// Sends every run again, because a person has changed, tested or resumed the endpoint, or restored the leaderboard.
+    /// Sends every run again, because a person has changed, tested or resumed the endpoint, or brought the
+    /// leaderboard back.
     ///
     /// Nobody pays for that, so a run's rest doubles each time, from a quarter of a second to about half an hour.
     mutating func hurry(at now: Duration) {
@@ -84,21 +98,21 @@ struct RunQueue {
     ///
     /// - Parameter admits: whether the project, whose leaderboards share its requests, has room for a player's run
     mutating func next(at now: Duration, admits: (_ user: [UInt8], _ isRetry: Bool) -> Bool) -> Entry? {
-        guard busy.count < Self.requestCountMax, let searchAt, searchAt <= now else { return nil }
+        guard let searchAt, searchAt <= now else { return nil }
+        let takenCount = busy.values.count { now - $0 < Self.patience }
+        guard takenCount < Self.placeCount else { return nil }
         var (found, soonest) = (Int?.none, Duration?.none)
         for (index, entry) in entries.enumerated() {
-            guard let due = entry.dueAt, !busy.contains(entry.user) else { continue }
+            guard let due = entry.dueAt, busy[entry.user] == nil else { continue }
             let isRetry = entry.attemptCount > 0 || failing.contains(entry.user)
             if due > now, entry.successCount >= successCount {
                 soonest = min(soonest ?? due, due)
-            } else if !admits(entry.user, isRetry) {
+            } else if (isRetry && takenCount >= Self.placeCount / 2) || !admits(entry.user, isRetry) {
                 soonest = now + Self.admissionInterval
             } else if !isRetry {
                 found = index
                 break
-            } else if busy.count < Self.requestCountMax / 2,
-                entry.attemptCount < found.map({ entries[$0].attemptCount }) ?? .max
-            {
+            } else if entry.attemptCount < found.map({ entries[$0].attemptCount }) ?? .max {
                 found = index
             }
         }
@@ -106,13 +120,13 @@ struct RunQueue {
             self.searchAt = soonest
             return nil
         }
-        busy.insert(entries[found].user)
+        busy[entries[found].user] = now
         entries[found].sentAt = now
         return entries[found]
     }
 
     mutating func finish(_ sent: Entry, _ outcome: Outcome, at now: Duration, jitter: Double) {
-        busy.remove(sent.user)
+        busy[sent.user] = nil
         searchAt = .zero
         if outcome == .decided || outcome == .deferred {
             successCount += 1
@@ -124,7 +138,7 @@ struct RunQueue {
             entries.removeAll { $0.user == sent.user }
             entries += own
         }
-        guard let index = entries.firstIndex(where: { $0.id == sent.id }) else { return }
+        guard let index = entries.firstIndex(where: { $0.wait == sent.wait }) else { return }
         entries[index].attemptCount += 1
         entries[index].successCount = .max
         switch outcome {

@@ -20,6 +20,7 @@ package actor RunSender: Service {
         var backlog: RunBacklog?
         /// That of the last backlog.
         var number: UInt32?
+        var returnCount = 0
         var endpoint: WebhookEndpoint?
         var queue = RunQueue()
         /// The backlog that the queue reflects.
@@ -39,16 +40,9 @@ package actor RunSender: Service {
         /// Nil while it is being asked.
         var askAt: Duration? = .zero
         var rests: [EndpointID: Timestamp] = [:]
-        var requestCount = 0
-        /// The player of each run in flight.
-        var players: [[UInt8]] = []
+        var requests = RunRequests()
         /// Nil once the incident is reported.
         var warnAt: Duration? = .zero
-
-        /// Runs that hang on many leaderboards must leave requests for the other players.
-        func admits(_ user: [UInt8], isRetry: Bool) -> Bool {
-            players.count(where: { $0 == user }) < 2 && (!isRetry || players.count < EndpointPost.senderCountMax / 2)
-        }
     }
 
     private static let interval = Duration.milliseconds(200)
@@ -65,9 +59,9 @@ package actor RunSender: Service {
 
     private let sender: WebhookSender?
     private let courier: RunCourier?
-    private let backlogs: @Sendable () async -> [RunBacklog]
+    private let backlogs: @Sendable () async -> [OwnRunBacklog]
     private let dueWork: @Sendable (_ projects: Set<String>?) async -> [PendingWork]
-    private let isOnHold: @Sendable () -> Bool
+    private let isOnHold: @Sendable (WebhookEndpoint) -> Bool
     private let warn: Warn
     private let clock = SystemClock()
     private let bulkhead: Bulkhead
@@ -86,12 +80,12 @@ package actor RunSender: Service {
     /// - Parameters:
     ///   - sender: nil without a history, which leaves only the warnings
     ///   - dueWork: what the shards have yet to do
-    ///   - isOnHold: whether all endpoints count as paused
+    ///   - isOnHold: whether a verifier counts as paused
     package init(
         _ sender: WebhookSender?, service: any LeaderboardService, logger: Logger,
-        backlogs: @escaping @Sendable () async -> [RunBacklog],
+        backlogs: @escaping @Sendable () async -> [OwnRunBacklog],
         dueWork: @escaping @Sendable (_ projects: Set<String>?) async -> [PendingWork],
-        isOnHold: @escaping @Sendable () -> Bool,
+        isOnHold: @escaping @Sendable (WebhookEndpoint) -> Bool,
         decide: @escaping Decide, warn: @escaping Warn
     ) {
         (self.sender, self.backlogs, self.isOnHold, self.warn) = (sender, backlogs, isOnHold, warn)
@@ -124,13 +118,25 @@ package actor RunSender: Service {
         }
     }
 
+    /// The paused verifiers for which runs are waiting, by project.
+    package func pausedVerifiers() -> [String: Set<EndpointID>] {
+        var paused: [String: Set<EndpointID>] = [:]
+        for (key, board) in boards where board.backlog != nil {
+            guard let id = board.endpoint?.id,
+                games[key.project]?.standings?[EndpointKey(project: key.project, id: id.text)]?.pause != nil
+            else { continue }
+            paused[key.project, default: []].insert(id)
+        }
+        return paused
+    }
+
     private func poll() async -> [WebhookSender.Work] {
         guard let round = rounds.begin() else { return update(await backlogs()) }
         if round.isHurried {
             for (project, game) in games where game.standings != nil { await readStandings(of: project) }
         }
         // In this order, since a verdict makes due work, and that can make another run pending.
-        for (project, game) in games where game.requestCount > 0 {
+        for (project, game) in games where !game.requests.isEmpty {
             round.note(PendingWork(project: project, "a verifier has yet to respond"))
         }
         for work in await dueWork(round.projects) { round.note(work) }
@@ -150,7 +156,7 @@ package actor RunSender: Service {
         return (game.rests[endpoint.id].map { $0 <= clock.now() } ?? true) && board.queue.hasWork(at: clock.uptime())
     }
 
-    private func update(_ found: [RunBacklog]) -> [WebhookSender.Work] {
+    private func update(_ found: [OwnRunBacklog]) -> [WebhookSender.Work] {
         let (now, uptime) = (clock.now(), clock.uptime())
         // Takes constant time while the directory returns the same dictionary.
         if let all = sender?.endpoints() {
@@ -158,11 +164,14 @@ package actor RunSender: Service {
             endpoints = all
         }
         var (work, old) = ([WebhookSender.Work](), exchange(&boards, with: [:]))
-        for backlog in found where backlog.pendingCount > 0 && boards[backlog.leaderboard] == nil {
+        for (backlog, returnCount) in found where backlog.pendingCount > 0 && boards[backlog.leaderboard] == nil {
             let key = backlog.leaderboard
             var board = old.removeValue(forKey: key) ?? Board()
             let endpoint = endpoints[key.project]?.verifier(of: key.id)
-            if endpoint != board.endpoint || backlog.number != board.number { board.queue.hurry(at: uptime) }
+            if endpoint != board.endpoint || backlog.number != board.number || returnCount != board.returnCount {
+                board.queue.hurry(at: uptime)
+            }
+            board.returnCount = returnCount
             (board.backlog, board.number, board.endpoint, board.seenAt) = (backlog, backlog.number, endpoint, uptime)
             boards[key] = board
         }
@@ -198,7 +207,7 @@ package actor RunSender: Service {
 
     /// The endpoint, unless it is paused or that isn't known yet.
     private func verifier(of board: Board, _ key: LeaderboardKey, in game: Game) -> WebhookEndpoint? {
-        guard let endpoint = board.endpoint, let standings = game.standings, !isOnHold() else { return nil }
+        guard let endpoint = board.endpoint, let standings = game.standings, !isOnHold(endpoint) else { return nil }
         return standings[EndpointKey(project: key.project, id: endpoint.id.text)]?.pause == nil ? endpoint : nil
     }
 
@@ -224,20 +233,24 @@ package actor RunSender: Service {
             else { continue }
             let count = work.count
             // Enough slow verifiers fill the share, so a project's first request doesn't depend on it.
-            while game.requestCount < EndpointPost.senderCountMax,
+            while game.requests.hasRoom(forRetry: false, at: uptime),
                 bytes[key.project] == 0 || bytes.admits(Self.requestByteCount, for: key.project)
             {
+                let admitsRetries = game.requests.hasRoom(forRetry: true, at: uptime)
+                let admits: ([UInt8], Bool) -> Bool = { [requests = game.requests] user, isRetry in
+                    (admitsRetries || !isRetry) && requests.hasRoom(for: user)
+                }
                 if board.listed != backlog, let time = board.listAt, time <= uptime {
                     board.listAt = nil
+                    game.requests.listingCount += 1
                     work.append { await self.list(backlog, with: courier) }
-                } else if let entry = board.queue.next(at: uptime, admits: game.admits) {
-                    game.players.append(entry.user)
+                } else if let entry = board.queue.next(at: uptime, admits: admits) {
+                    game.requests.begin(for: entry.user, at: uptime)
                     bytes.charge(Self.requestByteCount + entry.byteCount, to: key.project)
                     work.append { await self.send(entry, of: key, to: endpoint, with: courier) }
                 } else {
                     break
                 }
-                game.requestCount += 1
             }
             if work.count > count { board.servedAt = uptime }
             (boards[key], games[key.project]) = (board, game)
@@ -254,7 +267,7 @@ package actor RunSender: Service {
         }
         // The longer the list, the less often it is read.
         boards[key]?.listAt = clock.uptime() + .microseconds(entries.map { 200 * $0.count } ?? 1_000_000)
-        games[key.project]?.requestCount -= 1
+        games[key.project]?.requests.listingCount -= 1
         wakeup.signal()
     }
 
@@ -282,10 +295,7 @@ package actor RunSender: Service {
             results[key.project, default: []].append(result)
         }
         bytes.release(Self.requestByteCount + entry.byteCount, of: key.project)
-        if let index = games[key.project]?.players.firstIndex(of: entry.user) {
-            games[key.project]?.players.remove(at: index)
-        }
-        games[key.project]?.requestCount -= 1
+        games[key.project]?.requests.end(for: entry.user, begunAt: entry.sentAt)
         wakeup.signal()
     }
 
@@ -323,7 +333,7 @@ package actor RunSender: Service {
         let all = exchange(&results, with: [:]).values.joined().filter { delivery, _ in
             endpoints[delivery.endpoint.project]?.contains { $0.id.text == delivery.endpoint.id } == true
         }
-        // The history counts a delivery, and takes its attempt, only if it isn't delivered yet.
+        // The history counts a delivery, and takes its attempt, only if it isn't delivered yet or has failed again.
         var rows = all.map(\.delivery)
         for index in rows.indices { rows[index].state = .failed }
         untrimmed.formUnion(rows.map(\.endpoint))

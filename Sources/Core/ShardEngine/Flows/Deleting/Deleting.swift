@@ -174,6 +174,7 @@ package struct Deleting {
         shard.values.watches.noteChange(of: new)
         if leaderboard.kind == .leaderboard, leaderboard.reviewSummary != nil { shard.reviews.listAsReviewed(new) }
         leaderboard.listBacklog(in: shard)
+        shard.runs.noteReturn(of: leaderboard)
         if leaderboard.hasNotes { shard.results.watch(leaderboard.key) }
         shard.recent.removeAll()
         shard.changed(leaderboard)

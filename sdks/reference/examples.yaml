@@ -325,13 +325,6 @@ Verified runs:
     python: recording = laurel.leaderboard("glide").run_attachment("RUN_ID")
     csharp: var recording = await laurel.Leaderboard("glide").RunAttachmentAsync("RUN_ID");
     swift: let recording = try await laurel.leaderboard("glide").runAttachment("RUN_ID")
-  decideRun:
-    id: glide
-    body: {verdict: reject, reason: The video is cut.}
-    javascript: await laurel.leaderboard('glide').decideRun('RUN_ID', 'reject', 'The video is cut.')
-    python: laurel.leaderboard("glide").decide_run("RUN_ID", "reject", "The video is cut.")
-    csharp: await laurel.Leaderboard("glide").DecideRunAsync("RUN_ID", RunVerdict.Reject, "The video is cut.");
-    swift: 'try await laurel.leaderboard("glide").decideRun("RUN_ID", .reject, reason: "The video is cut.")'
   reopenRuns:
     id: glide
     body: {build: "1.5"}
@@ -339,6 +332,13 @@ Verified runs:
     python: print(laurel.leaderboard("glide").reopen_runs(build="1.5").reopened)
     csharp: 'Console.WriteLine((await laurel.Leaderboard("glide").ReopenRunsAsync(build: "1.5")).Reopened);'
     swift: 'print(try await laurel.leaderboard("glide").reopenRuns(build: "1.5").reopened)'
+  decideRun:
+    id: glide
+    body: {verdict: reject, reason: The video is cut.}
+    javascript: await laurel.leaderboard('glide').decideRun('RUN_ID', 'reject', 'The video is cut.')
+    python: laurel.leaderboard("glide").decide_run("RUN_ID", "reject", "The video is cut.")
+    csharp: await laurel.Leaderboard("glide").DecideRunAsync("RUN_ID", RunVerdict.Reject, "The video is cut.");
+    swift: 'try await laurel.leaderboard("glide").decideRun("RUN_ID", .reject, reason: "The video is cut.")'
 Events:
   listEvents:
     query: type=leader.changed

@@ -167,10 +167,25 @@ class Guide(Stage):
         with self.play("player.gd", self.proxy.url) as game:
             game.line("Click Run")
             game.send('["run"]')
-            self.assertIn("No scores yet.", game.line("is waiting for verification."))
+            shown = game.line("is waiting for verification.")
+            self.assertIn("No scores yet.", shown)
+            self.assertIn("Rank 1, once verified.", shown)
             (waiting,) = self.ask("GET", "/v1/leaderboards/harbour/runs")["runs"]
             self.ask("POST", f"/v1/leaderboards/harbour/runs/{waiting['id']}/verdict", {"verdict": "reject", "reason": "[b]No video."})
             game.line("was rejected. [b]No video.")
+            self.ask("POST", "/v1/leaderboards/harbour/runs/reopen", {"run": waiting["id"]})
+            game.line("is being checked again.")
+            self.ask("POST", f"/v1/leaderboards/harbour/runs/{waiting['id']}/verdict", {"verdict": "accept"})
+            game.line("was accepted after all.")
+            game.end()
+
+    def test_the_sample_explains_a_withheld_ghost(self) -> None:
+        self.create("harbour", {"windows": [{"name": "year", "every": "year"}], "runs": {"seed": "season", "recordings": "after_season"}})
+        self.ask("POST", "/v1/scores/update", {"leaderboard": "harbour", "user": "ann", "score": 1, "attachment": "YQ=="})
+        with self.play("player.gd", self.proxy.url) as game:
+            game.line("1 ann 1")
+            game.send('["activate"]')
+            self.assertIn("1 ann 1", game.line("once the season is over."))
             game.end()
 
     def test_the_scene_shows_clans_with_the_player_s_own_and_players_among_friends(self) -> None:

@@ -20,7 +20,7 @@ from credentials import ConcurrentSignIn, TokenMaking
 from languages import DRIVERS, WORK
 from laureld import REPOSITORY, Document
 from levels_and_friends import Friends
-from player_tokens import SECRET, token
+from player_tokens import SECRET, SIGNING_KEYS, token
 from processes import run
 from proxy import Proxy, Seen
 from results import Results
@@ -58,6 +58,7 @@ class Rules(Results):
         for case in sorted(CASES, key=lambda case: "clock" in case):
             if "clock" in case and self.project == "default":
                 self.enter_test_project()
+                self.configure(player_tokens=SIGNING_KEYS)
             # A restart kills the process. A leaked stream must keep it from ending, before the next case deletes the leaderboard.
             is_alone = self.client not in RENEWABLE or any("restart" in step or step.get("call") == "live" for step in case["steps"])
             with self.subTest(case["title"]):

@@ -97,6 +97,21 @@ class Game(Reader):
         page.get_by_text("Your score").wait_for(state="hidden")
         self.assertEqual([seen.path for seen in self.proxy.seen if "/plain/runs" in seen.path], [])
 
+    def test_a_reopened_run_is_shown_until_it_is_accepted_after_all(self) -> None:
+        self.create("glide", {"runs": {"verify": {"by": "moderator"}}})
+        (script,) = self.blocks("docs/build/verified-runs.md", "javascript")
+        page = self.open(f"""<laurel-board leaderboard="glide"></laurel-board><script type="module">{script}
+            const play = () => ({{ score: 120, inputs: new Uint8Array(3) }})
+            playRun()</script>""")
+        page.get_by_text("Your score of 120 is waiting for verification.").wait_for()
+        (run,) = (each["id"] for each in self.ask("GET", "/v1/leaderboards/glide/runs")["runs"])
+        for route, body, news in [(f"{run}/verdict", {"verdict": "reject"}, "was rejected."),
+                                  ("reopen", {"run": run}, "is being checked again."),
+                                  (f"{run}/verdict", {"verdict": "accept"}, "was accepted after all.")]:
+            self.assertNotIn("code", self.ask("POST", f"/v1/leaderboards/glide/runs/{route}", body))
+            page.get_by_text(f"Your score of 120 {news}").wait_for()
+        page.locator("tr[aria-current]").wait_for()
+
     def test_ten_more_lines_add_friends_and_offer_a_rival_s_ghost(self) -> None:
         self.shell(self.blocks("docs/start/quickstart.md", "sh")[0])
         (html,) = self.blocks("docs/start/quickstart.md", "html")

@@ -31,9 +31,10 @@ extension DefinitionFields {
     }
 
     private func sharedSeed(_ options: inout RunRule.Options, _ levels: References) {
-        form.toggle(
-            "recordings", "Others can read a recording", &options.withholdsRecordings, off: "at once",
-            on: "after its season")
+        form.select(
+            "recordings", "Others can read a recording", &options.withholdsRecordings,
+            [("no", false, "at once"), ("yes", true, "after its season")],
+            hint: "Choose the latter, or anybody can send the leader’s solution as their own.")
         form.shown(if: !levels.isEmpty) {
             let choices: [FormBinder.Choice<String?>] = [("", nil, "no")] + levels.map { ($0.0, $0.1, "of \($0.2)") }
             form.select("dimension", "Each season is a level", &options.dimension, choices)
@@ -43,9 +44,10 @@ extension DefinitionFields {
     /// A new daily challenge gets its single attempt without the tournament's own card.
     private func attempts(_ rule: inout RunRule, _ tournament: inout Tournament?) {
         if tournament?.attempts != nil {
-            return form.toggle(
-                "attempt", "An attempt is used", &rule.options.usesAttemptAtStart, off: "by the score",
-                on: "when the run starts")
+            return form.select(
+                "attempt", "An attempt is used", &rule.options.usesAttemptAtStart,
+                [("no", false, "by the score"), ("yes", true, "when the run starts")],
+                hint: "Choose the latter, or players can quit a bad run for free.")
         }
         rule.options.usesAttemptAtStart = false
         guard !exists, tournament == nil, let window = rule.window else { return }

@@ -31,7 +31,7 @@ struct AdjustmentsPage: DashboardPage {
             let removal: HTML = "<a class=\"quiet\" href=\"#remove-\(adjustment.idText)\">Remove…</a>"
             return """
                 <tr><th scope="row">\(link(to: text(of: adjustment.user))) <small><bdi>\(adjustment.reason)</bdi></small></th>\
-                <td class="num score">\(points)</td><td class="num extra soft">\(Words.date(adjustment.at))</td>\
+                <td class="num score">\(points) <small>\(adjustment.isOfSum ? "to the sum" : "points")</small></td><td class="num extra soft">\(Words.date(adjustment.at))</td>\
                 <td class="act">\(mayChange ? removal : nil)</td></tr>
                 """
         }

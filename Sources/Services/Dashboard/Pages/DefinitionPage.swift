@@ -195,6 +195,9 @@ struct DefinitionPage: DashboardPage {
                 || rewards.contains { $0.clans != nil } && before.groups != after.groups
             return isChanged ? "Saving changes who wins what in the running season of \(window)." : nil
         }
+        if let old = before.standings, let new = after.standings, (old.points == nil) != (new.points == nil) {
+            sentences.append("Bonus and penalty points stop counting when the standings switch between sum and points.")
+        }
         if let runs = before.runs, runs.seed != after.runs?.seed || runs.window != after.runs?.window {
             let seed = runs.seed == .season ? "changes the running season’s seed, and " : ""
             sentences.append("Saving \(seed)revokes the tickets in play.")

@@ -49,7 +49,7 @@ class Tickets(RunTest):
         alps = {"dimensions": {"track": "alps"}}
         self.submit(self.board, "bob", 100, **alps)
         ticket = self.start("ann", **alps)
-        self.assertEqual(ticket["expires_at"], "2031-03-10T00:10:00.000Z")
+        self.assertEqual(ticket["expires_at"], "2031-03-10T00:10:00Z")
         self.clock(MONDAY)
         self.node.restart(orderly=True)
         self.finish("ann", 900, ticket, **alps)
@@ -108,7 +108,7 @@ class Tickets(RunTest):
         self.begin(windows=DAYS, runs=DAILY | {"attempt": "start"}, tournament={"attempts": 1})
         ticket = self.start("ann")
         self.assertEqual(self.start("ann"), ticket)
-        self.do("POST /clock", seconds=20)
+        self.do("POST /clock", seconds=40)
         self.node.restart(orderly=False)
         self.assertEqual(self.start("ann")["code"], "no_attempts_left")
         self.clock(MONDAY)
@@ -119,7 +119,7 @@ class Tickets(RunTest):
 
     def test_a_ticket_ends_with_the_time_to_play(self):
         self.begin("2031-03-09T00:50:00Z", windows=DAYS, runs=DAILY, tournament={"duration_seconds": 3600})
-        self.assertEqual(self.start("ann")["expires_at"], "2031-03-09T01:00:00.000Z")
+        self.assertEqual(self.start("ann")["expires_at"], "2031-03-09T01:00:00Z")
         self.clock("2031-03-09T01:01:00Z")
         self.assertEqual(self.start("ann")["code"], "tournament_closed")
 
@@ -145,10 +145,10 @@ class Waiting(RunTest):
 
     def test_mondays_changes_do_not_reach_sundays_run(self):
         self.begin(windows=WEEKS, dimensions=[*TRACKS, "clan"], groups=[{"dimension": "clan"}], runs=VERIFY)
-        self.do("PUT /groups/owls/members/ann")
+        self.do("PUT /memberships/ann", {"group": "owls"})
         pending = self.finish("ann", 9, dimensions={"track": "alps"}, build="1")
         self.clock(MONDAY)
-        self.do("PUT /groups/bees/members/ann")
+        self.do("PUT /memberships/ann", {"group": "bees"})
         self.do("PUT /levels/alps", {"retired": True, "min": 100})
         self.do("PATCH ", {"builds": {"refused": ["1"]}, "columns": [self.do("GET ")["columns"][0] | {"min": 100}]})
         self.assertEqual(self.decide(pending)["state"], "accepted")
@@ -175,6 +175,36 @@ class Waiting(RunTest):
         self.decide(self.finish("ann", 9))
         self.assertEqual(self.finish("eve", 999)["code"], "tournament_full")
         self.assertEqual(self.do("GET /tournament", user="eve")["me"]["attempts_left"], 1)
+
+
+class Corrections(RunTest):
+    def setUp(self):
+        super().setUp()
+        self.begin(dimensions=TRACKS, runs={"verify": {"top": 1}})
+        for track in ("alps", "bay"):
+            self.submit(self.board, "bob", 99, dimensions={"track": track})
+
+    def enter(self, score, track):
+        self.finish("ann", score, dimensions={"track": track})
+        return {"run": self.do("GET /runs", state="unverified")["runs"][-1]["id"]}
+
+    def test_a_rejection_falls_back_to_a_corrected_level(self):
+        self.submit(self.board, "ann", 30, dimensions={"track": "alps"})
+        entered = self.enter(50, "bay")
+        self.submit(self.board, "ann", 10, dimensions={"track": "alps"}, operator="set")
+        self.decide(entered, "reject")
+        self.assertEqual(self.top(), {"bob": 99, "ann": 10})
+
+    def test_an_undone_clear_leaves_an_entry_unverified_or_rejected(self):
+        entered = self.enter(50, "bay")
+        for state, top in (("unverified", {"bob": 99, "ann": 50}), ("rejected", {"bob": 99})):
+            self.do("POST /levels/bay/clear")
+            self.node.catch_up("due_work")
+            if state == "rejected":
+                self.decide(entered, "reject")
+            self.do("POST /levels/bay/undo-clear")
+            self.node.catch_up("due_work")
+            self.assertEqual((self.do(f"GET /runs/{entered['run']}")["state"], self.top(dimension="track:bay")), (state, top))
 
 
 class Reopening(RunTest):

@@ -184,6 +184,10 @@ extension Leaderboard {
         return isVoid
     }
 
+    func hasRejected(_ entry: StoredEntry, of user: [UInt8]) -> Bool {
+        hasNotes && members.notes.contains(prefix: Note.key(Note.rejectedScores, user, entry.score, at: entry.at))
+    }
+
     var hasVoidScores: Bool {
         hasNotes
             && (members.notes.contains(prefix: Note.rejectedScores)

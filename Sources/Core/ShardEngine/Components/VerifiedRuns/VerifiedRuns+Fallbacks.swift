@@ -36,10 +36,43 @@ extension VerifiedRuns {
             shard.setNote(new.key, new.encoded, in: whole, &record)
         } else if case let terms = SubmissionTerms(checked: operation.terms), terms.override == nil {
             trust(new, metadata: Array(operation.metadata), build: terms.build, in: whole, &record)
+        } else if SubmissionTerms(checked: operation.terms).override == .set, !new.levels.isEmpty {
+            renewFallbacks(afterSetting: new, replacing: before, in: whole, &record)
         }
         for score in replaced {
             guard record.hasRoom(for: record.room.scoreByteCountMax) else { return whole.recheck() }
             freeIfSuperseded(score, in: whole, &record)
+        }
+    }
+
+    /// A level that was set has no fallback any more, and that of the mix comes from what the levels have now.
+    ///
+    /// Precondition: all levels are in memory.
+    private func renewFallbacks(
+        afterSetting new: UnverifiedScore, replacing before: [RankedEntry], in whole: Leaderboard,
+        _ record: inout RecordBuilder
+    ) {
+        let (user, levels) = (new.user, shard.levels(of: whole, having: new.user))
+        func trusted(_ ranking: RankedEntry) -> StoredEntry? {
+            guard let entry = ranking.entry else { return nil }
+            if whole.unverifiedScores(of: user, matching: entry, on: ranking.level).isEmpty { return entry }
+            return fallback(in: ranking, of: user, by: whole.scoring, whole)
+        }
+        for old in before where old.level == nil {
+            let replaced = before.filter { $0.level != nil && $0.season == old.season }
+            let gone = replaced.compactMap(trusted).map(\.state)
+            for ranking in replaced { shard.removeNotes(ranking.key(of: user), of: whole, &record) }
+            var candidates = [trusted(old)].compactMap(\.self).filter { !gone.contains($0.state) }
+            candidates += levels.compactMap {
+                trusted(
+                    RankedEntry(
+                        level: $0.rankedLevel, season: old.season, entry: $0.storedEntry(of: user, in: old.season)))
+            }
+            var mix = RankedEntry(level: nil, season: old.season, entry: best(of: candidates, in: whole))
+            let now = whole.storedEntry(of: user, in: old.season)
+            if now.map({ whole.unverifiedScores(of: user, matching: $0).isEmpty }) != false { mix.entry = nil }
+            mix.copiedAt = record.time
+            keep(mix, of: user, in: whole, &record)
         }
     }
 
@@ -112,6 +145,8 @@ extension VerifiedRuns {
             }
             for owner in owners(of: score, in: whole) {
                 if score.matches(owner.storedEntry(of: user, in: nil)) { return }
+                // Undoing the level's clear brings it back.
+                if owner.clearedPlayer(user)?.entries.contains(where: { score.matches($0.entry) }) == true { return }
                 for slot in owner.slots(thatMayHave: score) {
                     if slot.board == nil || score.matches(owner.storedEntry(of: user, in: slot.name)) { return }
                 }

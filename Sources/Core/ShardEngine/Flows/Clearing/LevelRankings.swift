@@ -100,7 +100,7 @@ struct LevelRankings {
         var (plan, returns) = (Plan(), [Move]())
         func add(_ kept: ClearedPlayer.Kept, to owner: Leaderboard) {
             let current = owner.storedEntry(of: user, in: kept.season)
-            guard takesEntries(kept.season, in: owner, at: record.time),
+            guard takesEntries(kept.season, in: owner, at: record.time), !whole.hasRejected(kept.entry, of: user),
                 var entry = try? remainder.entry(current, replacing: nil, with: kept.entry, others: { [] })
             else { return }
             if current == nil, owner === whole {

@@ -64,6 +64,9 @@ struct LevelCorrection {
         self.terms = terms.encoded
     }
 
+    /// The player's entry in the mix afterwards. Nil if it is their first.
+    func entry(in season: SeasonName?) -> EntryState? { entries.first { $0.season == season }?.entry.state }
+
     /// Call this after the score. An entry that comes from another level gets that one's metadata, and no attachment.
     func finish(for user: [UInt8], in whole: Leaderboard, of shard: Shard, into record: inout RecordBuilder) {
         let all = entries + (drafted ?? [])

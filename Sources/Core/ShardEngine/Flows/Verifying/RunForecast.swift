@@ -39,6 +39,8 @@ struct RunForecast {
             }
         }
         let other = SubmissionTerms(checked: operation.terms).override
+        let correction =
+            other == .set && whole.form.hasLevels ? try LevelCorrection(operation, to: whole, in: shard) : nil
         for level in [nil] + whole.levels(of: operation.attributes).map(Optional.some) {
             let holder: Leaderboard? =
                 if let level { shard.number(of: level, in: whole).map(shard.residentLeaderboard) } else { whole }
@@ -51,7 +53,7 @@ struct RunForecast {
                 let change: EntryChange
                 do { change = try target.change(by: operation, other, under: definition) } catch { throw .score(error) }
                 guard change.isAccepted else { continue }
-                target.newEntry = change.state
+                target.newEntry = (level == nil ? correction?.entry(in: season) : nil) ?? change.state
                 let depth = other == nil ? whole.verifiedDepth(in: season, level: level) : nil
                 if target.rank(of: change.state.score, isBehind: { _, _ in false }).number <= depth ?? .max {
                     needsVerdict = true

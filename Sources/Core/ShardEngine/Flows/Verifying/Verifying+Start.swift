@@ -4,7 +4,7 @@ package import ShardModel
 
 extension Verifying {
     /// A start that is repeated within this time lost its response, and must not use another attempt.
-    private static let retryInterval = Duration.seconds(15)
+    private static let retryInterval = Duration.seconds(30)
 
     /// Issues a ticket, under which a score counts in full until it expires.
     ///

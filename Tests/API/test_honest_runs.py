@@ -145,10 +145,10 @@ class Waiting(RunTest):
 
     def test_mondays_changes_do_not_reach_sundays_run(self):
         self.begin(windows=WEEKS, dimensions=[*TRACKS, "clan"], groups=[{"dimension": "clan"}], runs=VERIFY)
-        self.do("PUT /memberships/ann", {"group": "owls"})
+        self.do("PUT /memberships/ann", group="owls")
         pending = self.finish("ann", 9, dimensions={"track": "alps"}, build="1")
         self.clock(MONDAY)
-        self.do("PUT /memberships/ann", {"group": "bees"})
+        self.do("PUT /memberships/ann", group="bees")
         self.do("PUT /levels/alps", {"retired": True, "min": 100})
         self.do("PATCH ", {"builds": {"refused": ["1"]}, "columns": [self.do("GET ")["columns"][0] | {"min": 100}]})
         self.assertEqual(self.decide(pending)["state"], "accepted")

@@ -3,12 +3,20 @@ import { Abortable, LevelPlace, OnError, Options, Paged, Paging, Queue, QueueOpt
 
 export * from './social.js'
 
-declare const Social: new () => Omit<social.Laurel, 'queue' | 'leaderboard'>
+declare const Social: new () => Omit<social.Laurel, 'queue' | 'leaderboard' | 'inbox' | 'readInbox'>
 
 export class Laurel<Given extends Options = Options> extends Social {
   constructor(options: Given)
   readonly queue: Given extends { queue: QueueOptions } ? Queue : Queue | undefined
   leaderboard(id: string): Leaderboard
+  /** As in social.js. `runs` has the player's runs with a verdict that they haven't read. */
+  inbox(query?: social.InboxQuery, user?: string): Promise<social.Inbox & { runs: RecordedRun[] }>
+  /** As in social.js. `onRun` gets each of those runs before its page is marked as read. */
+  readInbox(
+    onOvertaken: (item: social.Overtaking) => unknown,
+    query?: Omit<social.InboxQuery, 'cursor'> & { onRun?: (run: RecordedRun) => unknown },
+    user?: string,
+  ): Promise<social.ClaimableReward[]>
 }
 
 /** A player's token reads only that player's runs. A key needs the `admin` scope to read or decide them. */

@@ -11,7 +11,7 @@ export { LaurelError, browserStore, playerToken } from './social.js'
 
 // Left out of the public types.
 const internals = /** @type {any} */ ({ ...core, ...social })
-const { LaurelError, convert, isPassing, randomKey, runOf, search, segment } = internals
+const { LaurelError, convert, isPassing, randomKey, search, segment } = internals
 
 export class Laurel extends internals.Laurel {
   /** @type {Watchers} */
@@ -30,6 +30,12 @@ export class Laurel extends internals.Laurel {
       for (const watcher of this.#watchers) watcher.restart()
     }
     return answer
+  }
+
+  /** @param {Fields} [query] @param {string} [user] */
+  async inbox(query, user) {
+    const page = await super.inbox(query, user)
+    return { ...page, runs: page.runs?.map(runOf) ?? [] }
   }
 
   close() {
@@ -164,3 +170,7 @@ class Leaderboard extends internals.Leaderboard {
 const isWaiting = run => run.state === 'pending' || run.state === 'review'
 /** @param {RecordedRun} [run] */
 const hasFailed = run => run?.state === 'rejected' || run?.state === 'expired'
+
+// The names of dimensions are the game's own.
+/** @param {Fields} json */
+const runOf = ({ dimensions, ...rest }) => ({ windows: [], levels: [], ...convert(rest), dimensions: dimensions ?? {} })

@@ -1,6 +1,5 @@
 import * as game from './game.js'
 import { Abortable, Award, Entry, Options, Page, Paged, Paging, ProfileFields, Query, Queue, QueueOptions, Ranking, Score } from './game.js'
-import { RecordedRun } from './runs.js'
 
 export * from './game.js'
 
@@ -49,10 +48,10 @@ export class Laurel<Given extends Options = Options> extends Game {
   addCircleMember(id: string, user: string): Promise<void>
 
   /**
-   * Reads all pages, and returns the rewards that the player can claim. A page is marked as read once `onOvertaken` and
-   * `onRun` have returned for each of its items, so a failure repeats news rather than losing it. Concurrent calls take turns.
+   * Reads all pages, and returns the rewards that the player can claim. A page is marked as read once `onOvertaken` has
+   * returned for each of its items, so a failure repeats news rather than losing it. Concurrent calls take turns.
    */
-  readInbox(onOvertaken: (item: Overtaking) => unknown, query?: Omit<InboxQuery, 'cursor'> & { onRun?: (run: RecordedRun) => unknown }, user?: string): Promise<ClaimableReward[]>
+  readInbox(onOvertaken: (item: Overtaking) => unknown, query?: Omit<InboxQuery, 'cursor'>, user?: string): Promise<ClaimableReward[]>
   /** One page, which stays unread. An empty page can have a `nextCursor`. */
   inbox(query?: InboxQuery, user?: string): Promise<Inbox>
   /** Call it for empty pages too. */
@@ -157,8 +156,6 @@ export interface InboxQuery extends Abortable {
 export interface Inbox extends Paged {
   overtaken: Overtaking[]
   rewards: ClaimableReward[]
-  /** The player's runs with a verdict that they haven't read. */
-  runs: RecordedRun[]
   /** For `markInboxRead`. */
   receipt: string | null
 }

@@ -128,7 +128,7 @@ export class Laurel extends internals.Laurel {
 
   async inbox(query = {}, user = this.#me()) {
     const page = await this.#list(user, 'inbox', query)
-    return { ...page, overtaken: page.overtaken.map((/** @type {Fields} */ item) => inboxItem({ rankings: [], ...item })), rewards: page.rewards.map(inboxItem), runs: page.runs?.map(runOf) ?? [] }
+    return { ...page, overtaken: page.overtaken.map((/** @type {Fields} */ item) => inboxItem({ rankings: [], ...item })), rewards: page.rewards.map(inboxItem) }
   }
 
   /** @param {string | null} receipt */
@@ -146,7 +146,7 @@ export class Laurel extends internals.Laurel {
       do {
         page = await this.inbox({ ...query, cursor: page.nextCursor }, user)
         for (const item of page.overtaken) await onOvertaken(item)
-        for (const item of page.runs) await onRun?.(item)
+        if (onRun) for (const item of page.runs) await onRun(item)
         await this.markInboxRead(page.receipt, user)
         rewards.push(...page.rewards)
       } while (page.nextCursor)
@@ -245,10 +245,6 @@ async function list(laurel, path, { signal, ...query }) {
   const { next, ...page } = await laurel.request('GET', `${path}?${search(query)}`, undefined, { signal })
   return { ...page, nextCursor: next }
 }
-
-// The names of dimensions are the game's own.
-/** @param {Fields} json */
-export const runOf = ({ dimensions, ...rest }) => ({ windows: [], levels: [], ...convert(rest), dimensions: dimensions ?? {} })
 
 /** @param {Fields} json */
 function inboxItem(json) {

@@ -133,7 +133,7 @@ export class Laurel extends internals.Laurel {
 
   /** @param {string | null} receipt */
   async markInboxRead(receipt, user = this.#me()) {
-    if (receipt !== null) await this.#change('POST', user, 'inbox/read', { receipt })
+    if (receipt) await this.#change('POST', user, 'inbox/read', { receipt })
   }
 
   // One at a time, so that concurrent calls don't report the same news.
@@ -146,7 +146,7 @@ export class Laurel extends internals.Laurel {
       do {
         page = await this.inbox({ ...query, cursor: page.nextCursor }, user)
         for (const item of page.overtaken) await onOvertaken(item)
-        if (onRun) for (const item of page.runs) await onRun(item)
+        for (const item of page.runs ?? []) await onRun?.(item)
         await this.markInboxRead(page.receipt, user)
         rewards.push(...page.rewards)
       } while (page.nextCursor)

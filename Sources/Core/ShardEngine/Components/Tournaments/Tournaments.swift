@@ -129,8 +129,10 @@ package struct Tournaments {
         }
         var latest = seating.seat
         if var last = leaderboard[Note.seat(of: user)], last.season != latest.season, shard.mayWrite(revision: 4) {
+            let isLate =
+                latest.seasonStart < last.seasonStart
+                && (round.takesRuns(of: latest) || last.earlier.first?.season == latest.season)
             last.earlier = []
-            let isLate = latest.seasonStart < last.seasonStart && round.takesRuns(of: latest)
             if isLate { swap(&latest, &last) }
             if isLate || round.takesRuns(of: last) { latest.earlier = [last] }
         }

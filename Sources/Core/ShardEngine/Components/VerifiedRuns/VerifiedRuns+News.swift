@@ -10,7 +10,7 @@ extension VerifiedRuns {
     /// A player's decided runs in the order of their arrival, without those that only made room for a better one.
     func verdicts(of user: [UInt8], in whole: Leaderboard) -> [Run] {
         whole.numberedRuns(in: Self.finalStates, of: user).compactMap { whole.shownRun($0.id) }.filter {
-            $0.state != .expired || $0.reason != "A better run of this player is waiting."
+            $0.state != .expired || $0.reason != Self.supersededReason
         }
     }
 

@@ -7,6 +7,7 @@ package import ShardModel
 package struct VerifiedRuns {
     let shard: Shard
 
+    static let supersededReason = "A better run of this player is waiting."
     /// How many decided runs of one player stay readable.
     static let decidedCountMax = 50
 

@@ -153,7 +153,7 @@ extension Verifying {
         }
         if let replaced {
             shard.runs.finish(
-                replaced, as: .expired, reason: "A better run of this player is waiting.", keepingRecording: false,
+                replaced, as: .expired, reason: VerifiedRuns.supersededReason, keepingRecording: false,
                 in: whole, &record)
         } else {
             share?.charge(placeIn: queue)

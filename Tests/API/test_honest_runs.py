@@ -136,7 +136,8 @@ class Waiting(RunTest):
         pending = self.finish("ann", 9, dimensions={"track": "alps"})
 
         def ranks(outcome):
-            return [(each["accepted"], each["rank"]) for each in (*outcome["windows"], *outcome["levels"], *outcome["levels"][0]["windows"])]
+            (level,) = outcome["levels"]
+            return [(each["accepted"], each["rank"]) for each in (*outcome["windows"], level, *level["windows"])]
 
         for outcome in (pending, self.do(f"GET /runs/{pending['run']}")):
             self.assertEqual(ranks(outcome), [(False, 2), (False, 1), (False, 1)])

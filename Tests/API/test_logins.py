@@ -279,10 +279,11 @@ class ClusterLogins(LoginTest):
                 found |= {self.submit(signed, user), self.call("PUT", f"/v1/players/{user}", signed, {"name": "Eve"}).status}
             return found
 
+        self.server.catch_up("placement")
         eventually(lambda: statuses() == {200})
         eventually(lambda: self.call("DELETE", f"/v1/users/{user}", self.key).status == 200)
-        self.assertLessEqual(statuses(), {401, 503})
-        eventually(lambda: statuses() == {401})
+        # A 503 would mean that only a shard's fence has stopped it, which a handover loses.
+        self.assertEqual(statuses(), {401})
 
     def test_traffic_of_all_nodes_adds_up_until_the_player_is_erased(self) -> None:
         guest = json.loads(self.call("POST", "/v1/sessions", self.publishable, {}).text)

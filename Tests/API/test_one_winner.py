@@ -141,8 +141,8 @@ class OneWinner(DisplayTest):
 
     def crawl(self, season):
         """The pages that are about this leaderboard's main ranking in a season, or in the running one."""
-        is_first = self.game["windows"][0]["name"] == "weekly"
-        start = f"{HOME}/leaderboards/{self.board}" + (f"?window=weekly&season={season}" if season else "" if is_first else "?window=weekly")
+        running = "" if self.game["windows"][0]["name"] == "weekly" else "?window=weekly"
+        start = f"{HOME}/leaderboards/{self.board}" + (f"?window=weekly&season={season}" if season else running)
         pages, queue = {}, [start]
         while queue:
             address = queue.pop()

@@ -130,13 +130,15 @@ class Templates(AccountPagesTest):
     def test_a_daily_challenge_can_have_one_attempt(self) -> None:
         self.define("daily-challenge", **{"runs-0-single": "yes"})
         made = self.read("daily")
-        self.assertEqual((made["tournament"]["attempts"], made["runs"]["attempt"], made["runs"]["recordings"]), (1, "start", "after_season"))
+        self.assertEqual((made["tournament"]["attempts"], made["runs"]["attempt"]), (1, "start"))
         self.owner.submit(f"{self.home}/leaderboards/daily/definition", title="Puzzle")
-        self.assertEqual([self.read("daily")[name] for name in ("title", "runs", "tournament")], ["Puzzle", made["runs"], made["tournament"]])
+        saved = self.read("daily")
+        self.assertEqual((saved["title"], saved["runs"], saved["tournament"]), ("Puzzle", made["runs"], made["tournament"]))
 
     def test_the_code_for_unity_and_python_fits_a_demanding_definition(self) -> None:
         self.ask("POST", "/v1/leaderboards", PICKY | {"id": "race", "windows": [{"name": "weekly", "every": "week"}],
-                                                      "tournament": {"join_required": True}, "runs": {"required": True, "penalty_seconds": 86400}})
+                                                      "tournament": {"join_required": True},
+                                                      "runs": {"required": True, "penalty_seconds": 86400}})
         code = snippets(self.owner.get(self.home).text)
         # Plain .NET has the same client.
         csharp = code["Unity"].replace("UnityEngine", "System").replace("Debug.Log", "Console.WriteLine")

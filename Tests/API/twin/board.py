@@ -15,6 +15,7 @@ from twin.reviews import Moderation
 from twin.seasons import OFFLINE_AGE, Season, Window
 from twin.snapshots import Snapshots
 from twin.tables import Table
+from twin.tickets import Ticket
 from twin.tournament import Seat, Tournament
 
 SMALL_OPEN_SEASONS, SMALL_RUN_VALUES = 10, 12
@@ -44,6 +45,7 @@ class Board:
         self.stand_ins: list[str] = []
         """The model's names for the pseudonyms of erased players. Each sorts like the former ID, which may return as a new player."""
         self.scores: list[Score] = []
+        self.tickets: dict[str, Ticket] = {}
         self.before_score: Callable[[Score, datetime], None] = lambda _score, _now: None
         self.after_score: Callable[[Score, datetime], None] = self.before_score
         self.half_restored: set[str] = set()
@@ -165,10 +167,21 @@ class Board:
                 or any(user in claims for season in self.seasons() for claims in season.all_claims)
                 or bool(self.tournament and self.tournament.seat(user, now)))
 
+    def withholds(self, _entry: Entry, _now: datetime) -> bool:
+        return False
+
+    def recording(self, entry: Entry, now: datetime, *, by_other: bool) -> Document:
+        """The response to a download of its attachment, which another player may ask for."""
+        return {"code": "recording_withheld"} if by_other and self.withholds(entry, now) else entry.metadata
+
     def has_rows_of(self, stand_in: str) -> bool:
         return any(stand_in in table.erased for table in self.tables())
 
     # Scores
+
+    def received(self) -> list[Score]:
+        """Including those that may count later."""
+        return self.scores
 
     def used_cars(self) -> set[str]:
         """The others have been freed. A struck score keeps its car, because it may be restored."""
@@ -193,23 +206,23 @@ class Board:
                 raise RefusedError("invalid_value")
 
     def check_bounds(self, body: Document, now: datetime, *, by_player: bool = False) -> None:
-        """And whatever else a level requires."""
+        """And whatever else a level requires. A ticket vouches that its level could be played."""
         column = self.definition["columns"][0]
         if (value := rounded(body["scores"][0], column)) > column.get("max", 1000):
             raise RefusedError("score_out_of_bounds")
         if car := body.get("dimensions", {}).get("car"):
-            if by_player:
+            if by_player and "run" not in body:
                 self.check_declared(car)
             at = datetime.fromisoformat(body["at"]) if "at" in body else now
             ended = [season for season in self.waiting_seasons(now) if season.start <= at < season.end]
-            still_counts = any(car not in self.terms(season)[1] for season in ended)
+            still_counts = "run" in body or any(car not in self.terms(season)[1] for season in ended)
             self.levels.admit(car, value, None if body.get("despite_clear") else at, still_counts=still_counts)
             self.seen["score despite a clear"] += at < self.levels.cleared_at.get(car, at)
 
     def check_terms(self, body: Document, seasons: dict[Season, bool], now: datetime, *, by_player: bool = False) -> None:
         self.check_bounds(body, now, by_player=by_player)
-        builds = self.definition["builds"]
-        if body.get("build") in builds["refused"] or (builds["required"] and "build" not in body):
+        builds, ticket = self.definition["builds"], self.tickets.get(body.get("run", ""))
+        if not (ticket and ticket.build) and (body.get("build") in builds["refused"] or (builds["required"] and "build" not in body)):
             raise RefusedError("build_refused")
         if "if" in body:
             self.require(body["if"], body["user"], seasons)
@@ -218,7 +231,10 @@ class Board:
         """Changes nothing. Returns the score and, for each of its seasons, whether it is late."""
         at = datetime.fromisoformat(body["at"]) if "at" in body else now
         granted = max(at, now - OFFLINE_AGE) if by_player else at
-        seasons = {season: season.is_sealed or (by_player and (at < season.start or season.end <= max(granted, now - window.grace)))
+        if ticket := self.tickets.get(body.get("run", "")):
+            granted = ticket.limit(granted)
+        seasons = {season: season.is_sealed or (by_player and not (season.start <= at <= granted < season.end
+                                                                   and window.takes_players(season, now)))
                    for window in self.windows.values() for season in [window.at(at)]
                    if season.start <= at < season.end or season.start <= granted < season.end}
         self.seen.update({"offline too long": granted > at, "late for a player": by_player and any(seasons.values())})
@@ -226,7 +242,7 @@ class Board:
         if self.exceeds_limits([body], [], now):
             raise RefusedError("limit_reached")
         if self.tournament:
-            self.tournament.admit(body["user"], at, now)
+            self.tournament.admit(body["user"], at, now, ticket)
         if self.exceeds_limits([], [season for season, is_late in seasons.items() if not is_late], now):
             raise RefusedError("limit_reached")
         score = Score(body, granted)
@@ -239,7 +255,8 @@ class Board:
 
     def take_seat(self, score: Score, now: datetime) -> Seat | None:
         match = score.values.get("country", self.values[score.user].get("country"))
-        return self.tournament.play(score.user, match or None, now) if self.tournament else None
+        ticket = self.tickets.get(score.body.get("run", ""))
+        return self.tournament.play(score.user, match or None, now, ticket) if self.tournament else None
 
     def open(self, season: Season, now: datetime) -> None:
         if not season.seals_at:
@@ -460,4 +477,4 @@ class Board:
         self.adjustments = [each for each in self.adjustments if each.user != user]
         self.journal.erase(user)
         if self.tournament and not (keeps_seat and self.tournament.seat(user, now)):
-            self.tournament.last_seats.pop(user, None)
+            self.tournament.forget(user)

@@ -19,7 +19,9 @@ FIRST_RUN_SEED, RUN_FEATURES = 2400, ["runs", "unverified"]
 WINNER_FEATURES = ["winners", "clan-rewards", "main-rankings"]
 # Likewise, and they need levels.
 MANAGING_FEATURES = ["corrections", "declared-levels", "championships", "adjustments"]
-NOT_WITH_RUNS = {"expiry", "replays", "rollbacks", "limits", "level-clears"}
+# Likewise, and they need runs.
+TICKET_FEATURES = ["reopening", "builds-at-start", "challenges", "prompt-verdicts"]
+NOT_WITH_RUNS = {"expiry", "replays", "rollbacks", "limits"}
 NOT_WITH_UNVERIFIED = {"groups", "tournaments", "strikes", "snapshots", "uploads", "friends"}
 # Ten minutes after the hour, some days before Europe's summer time.
 START = datetime(2031, 3, 26, 1, 10, tzinfo=UTC)
@@ -95,6 +97,22 @@ def changeable_run_rules(chance: Random) -> Document:
     return {"required": chance.random() < 0.3, "ticket_seconds": hours(chance, 0, 6, 30), "verify": {
         "by": chance.choice(["server", "moderator"]), "top": chance.choice([1, 1, 1, 1, 2, 2, "all"]),
         "wait_seconds": hours(chance, 4, 30, 70)}}
+
+
+def challenge_rules(chance: Random, made: Document, features: set[str]) -> Document:
+    """The options of a daily challenge, and enough grace for a run to end after its day."""
+    if "challenges" not in features:
+        return {}
+    runs, rules = made["runs"] | {"seed": chance.choice(["fresh", "season", "season"])}, Document()
+    if runs["seed"] == "season":
+        runs |= some(chance, 0.5, recordings="after_season")
+    if "tournament" in made:
+        rules["tournament"] = made["tournament"] | some(chance, 0.4, capacity=3)
+        if chance.random() < 0.4:
+            rules["tournament"]["attempts"] = 4
+            runs |= {"required": True, "attempt": "start"}
+    day, *others = made["windows"]
+    return rules | {"runs": runs, "windows": [day | some(chance, 0.6, grace=hours(chance, 9)), *others]}
 
 
 def tournament(chance: Random) -> Document:

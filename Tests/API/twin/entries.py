@@ -22,6 +22,8 @@ class Score:
         self.values: dict[str, str] = dict(body.get("dimensions", {}))
         self.car = self.values.pop("car", None)
         self.is_struck = self.is_removed = False
+        self.is_withdrawn = False
+        """Its run was entered without a verdict, and then rejected or deleted."""
         self.is_level_only = False
         """It has replaced only the entry on its level."""
         self.checked = (0.0, 0.0)

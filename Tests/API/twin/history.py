@@ -3,6 +3,7 @@
 import contextlib
 import time
 from collections.abc import Callable
+from random import Random
 
 from laureld import Document
 
@@ -11,13 +12,14 @@ from twin.bulk_steps import BulkSteps
 from twin.concurrent_steps import ConcurrentSteps
 from twin.correction_steps import CorrectionSteps
 from twin.entries import text
+from twin.prompt_verdicts import PromptVerdicts
 from twin.read_steps import ReadSteps
 from twin.replay_steps import ReplaySteps
 from twin.restore_steps import RestoreSteps
-from twin.run_steps import RunSteps
 from twin.seasons import MOMENT
 from twin.session import MismatchError
 from twin.social_steps import SocialSteps
+from twin.ticket_steps import TicketSteps
 from twin.trash_steps import TrashSteps
 from twin.winner_steps import WinnerSteps
 
@@ -32,20 +34,22 @@ LITERAL = ERASURES | BANS | {"export", "link", "read_as_player"}
 # These change no leaderboard.
 UNRANKED = {"read_ranking", "read_rewards", "read_standing", "read_groups", "read_as_player", "log_in", "renew", "offer_code",
             "redeem_code", "redeem_twice", "issue_code", "sign_out", "change_device_keys", "rename_many", "read_levels", "start_run",
-            "read_runs", "read_winners", "read_by_name", "read_adjustments"}
+            "read_runs", "read_winners", "read_by_name", "read_adjustments", "read_recording", "start_overnight"}
+WAITS = {"wait", "wait_for_evening", "wait_for_morning"}
 # These can change both leaderboards.
-PROJECT_WIDE = ERASURES | LISTS | {"wait", "end_season", "ban", "ban_by_login", "ban_suspect", "link", "link_during_ban"}
+PROJECT_WIDE = ERASURES | LISTS | WAITS | {"end_season", "ban", "ban_by_login", "ban_suspect", "link", "link_during_ban"}
 # These can change the leader more than once.
-COMPOUND = LISTS | {"replay", "burst", "wait", "end_season", "escalate", "fill_to_limit", "submit_during_ban", "submit_during_erasure",
-                    "retry_erasure"}
+COMPOUND = LISTS | WAITS | {"replay", "burst", "end_season", "escalate", "fill_to_limit", "submit_during_ban", "submit_during_erasure",
+                            "retry_erasure"}
 # The responses of these have already shown what they changed.
 ROUTINE = {"submit", "submit_atomically", "submit_batch", "submit_twice", "claim", "claim_twice", "join", "set_group", "replay",
-           "link", "link_during_ban", "play_run", "finish_run", "claim_all"}
+           "link", "link_during_ban", "play_run", "finish_run", "claim_all", "finish_kept_run", "refuse_build", "reopen_run",
+           "reopen_runs"}
 RARELY_POSSIBLE = {"evade_review", "free_place", "ban_winner", "ban_rival", "escalate"}
 
 
-class History(SocialSteps, ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps, CorrectionSteps, AdjustmentSteps, RunSteps, ReadSteps,
-              TrashSteps, WinnerSteps):
+class History(SocialSteps, ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps, CorrectionSteps, AdjustmentSteps, TicketSteps,
+              ReadSteps, TrashSteps, WinnerSteps):
     is_thorough = False
     """Checks every ranking and waits for the events after every step."""
 
@@ -80,6 +84,8 @@ class History(SocialSteps, ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps
         for feature in sorted(self.features):
             weights |= optional.get(feature, {})
         extra, winners, managing = self.extra_weights(), self.winner_weights(), self.managing_weights()
+        tickets = self.possible({"reopening": {self.reopen_run: 5, self.reopen_runs: 3}, "builds-at-start": {self.refuse_build: 2},
+                                 "challenges": {self.start_overnight: 4, self.read_recording: 5}})
         for step in self.chance.choices(list(weights), list(weights.values()), k=count):
             self.choose_subject()
             self.take(step)
@@ -93,6 +99,9 @@ class History(SocialSteps, ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps
                 self.take(self.naming.choices(list(winners), list(winners.values()))[0])
             if self.managing.random() * 100 < sum(managing.values()):
                 self.manage(self.managing.choices(list(managing), list(managing.values()))[0])
+            if self.playing.random() * 100 < sum(tickets.values()):
+                for each in self.with_sequel(self.playing.choices(list(tickets), list(tickets.values()))[0]):
+                    self.take(each)
             if self.features >= {"guests", "support"} and self.blocking.random() < 0.02:
                 self.block()
 
@@ -127,6 +136,12 @@ class History(SocialSteps, ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps
             for other in [*self.managing.choices(between, k=self.managing.randrange(3)), self.undo_level_clear]:
                 self.name, self.user = name, self.managing.choice(self.users)
                 self.take(other)
+
+    def with_sequel(self, step: Step) -> list[Step]:
+        """A ticket is used soon after the change that it must outlast."""
+        if step == self.start_overnight:
+            return [self.wait_for_evening, step, self.wait_for_morning, *[self.play_run] * self.playing.randrange(2), self.finish_kept_run]
+        return [step, self.finish_kept_run] if step == self.refuse_build else [step]
 
     def possible(self, optional: dict[str, dict[Step, float]]) -> dict[Step, float]:
         """The keys name the features that the steps need."""
@@ -279,6 +294,9 @@ class History(SocialSteps, ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps
         self.seen.update(event.type for board in self.boards.values() for event in board.journal.events)
         if "corrections" in self.features:
             self.send_queue_after_clear()
+        if "prompt-verdicts" in self.features:
+            self.step = "prompt verdicts"
+            PromptVerdicts(self, Random(f"verdicts {self.seed}")).play(40)
         self.step = "recreate"
         self.create_board("race")
         self.check("POST /clock", dict, to=text(self.now))

@@ -115,7 +115,8 @@ class InboxSteps(FriendSteps):
             self.compare(request, item, chief.item | ({"attachment_path": None} if chief.ranking.is_standings else {}))
             self.seen["rankings merged"] += len(merged) > 1
             if item["attachment_path"]:
-                self.check_view(f"GET {item['attachment_path']}", chief.ranking.entries[chief.rival].metadata, viewer)
+                ghost = self.board.recording(chief.ranking.entries[chief.rival], self.now, by_other=viewer not in (None, chief.rival))
+                self.check_view(f"GET {item['attachment_path']}", ghost, viewer)
                 self.seen["ghost from the inbox"] += 1
 
     def claimable(self, user: str) -> list[Document]:

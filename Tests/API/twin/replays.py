@@ -84,8 +84,8 @@ class Replay:
             clear.is_vague |= bool(self.body.keys() - {"tie"})
         if self.is_adopted:
             self.former, self.results = {table: (table.order, table.excluded) for table in board.tables()}, protected
-            without = {score for score in board.scores if score.user in self.body.get("without_users", [])}
-            refused = board.all_time.excluded | set(filter(self.refuses, board.scores))
+            without = {score for score in board.received() if score.user in self.body.get("without_users", [])}
+            refused = board.all_time.excluded | set(filter(self.refuses, board.received()))
             for table in board.tables():
                 table.excluded = table.excluded | without
                 if table not in protected:

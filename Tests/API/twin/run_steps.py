@@ -1,7 +1,7 @@
 """Steps with tickets and verdicts, and the comparison of the stored runs. The twin is the verifier, and pulls them."""
 
 from collections.abc import Callable
-from datetime import timedelta
+from datetime import datetime, timedelta
 from functools import cached_property, partial
 
 from laureld import Document
@@ -18,6 +18,8 @@ from twin.seasons import MOMENT, Season
 from twin.session import MismatchError, outcome
 from twin.tickets import Ticket
 
+REPEAT_SECONDS = 15
+
 
 class RunSteps(GuestSteps):
     in_flight: tuple[str, Document, str | None]
@@ -29,9 +31,9 @@ class RunSteps(GuestSteps):
         return self.board
 
     @cached_property
-    def lingering(self) -> set[str]:
-        """The metadata of runs that the model has deleted, and that the server may still have."""
-        return set()
+    def lingering(self) -> dict[str, datetime]:
+        """The times of runs that the model has deleted, and that the server may still have, by their metadata."""
+        return {}
 
     @cached_property
     def confirmed_closings(self) -> set[Season]:
@@ -56,29 +58,38 @@ class RunSteps(GuestSteps):
         self.board.before_change(self.now)
         rule = self.board.definition["runs"] = dict(self.board.definition["runs"])
         rule |= {name: value for name, value in changeable_run_rules(self.chance).items() if name in rule}
+        rule["required"] |= "attempt" in rule
         self.check("PATCH", lambda: {"runs": rule}, {"runs": dict(rule)})
 
     # Tickets
 
     def issue(self, score: Document) -> str | None:
         board, car = self.run_board, score.get("dimensions", {}).get("car")
-        rule, window = board.definition["runs"], board.windows["day"]
-        season, end = window.at(self.now) if rule["seed"] == "season" else None, self.now + timedelta(seconds=rule["ticket_seconds"])
-        end = min(end, window.closing(season)) if season else end
+        build = score.get("build") if "builds-at-start" in self.features and self.playing.random() < 0.7 else None
+        body = {"user": self.user, **({"dimensions": {"car": car}} if car else {}), **({"build": build} if build else {})}
+        key, started = self.chance.choice([None, self.credential(self.user)]), list[Ticket]()
+        seat = board.tournament.seat(self.user, self.now) if board.tournament else None
+        if seat and seat.ticket and not seat.ticket.is_used and self.now - seat.ticket.started_at < timedelta(minutes=1):
+            # Otherwise the machine's speed would decide whether this is a repeat.
+            self.check("POST /clock", dict, seconds=REPEAT_SECONDS)
+            seat.ticket = None
 
         def start() -> Document:
-            board.check_declared(car)
-            return {"code": "level_retired"} if car in board.levels.retired() else {"expires_at": text(end)}
+            started.append(board.start(self.user, car, build, self.now))
+            return {"expires_at": text(started[0].expires_at)}
 
-        found = self.check("POST /runs", start, {"user": self.user, **({"dimensions": {"car": car}} if car else {})},
-                           key=self.chance.choice([None, self.credential(self.user)]))
-        if "code" in found:
+        if "code" in (found := self.check("POST /runs", start, body, key=key)):
+            self.seen[f"start refused: {found['code']}"] += 1
             return None
+        ticket, season = started[0], board.played_season(self.now)
         for other in board.tickets.values():
             has_same_seed = other.response["seed"] == found["seed"]
             if has_same_seed != bool(season and other.season is season) or other.response["ticket"] == found["ticket"]:
                 raise MismatchError(f"the seed or ticket of {found} is wrong, given {other.response}")
-        board.tickets[found["ticket"]] = Ticket(self.user, car, self.now, end, season, found)
+        board.tickets[found["ticket"]], ticket.response = ticket, found
+        if ticket.has_used_attempt and self.playing.random() < 0.3:
+            self.check("POST /runs", lambda: found, body, key=key)
+            self.seen["start repeated"] += 1
         self.now += MOMENT
         self.pause()
         return str(found["ticket"])
@@ -114,6 +125,8 @@ class RunSteps(GuestSteps):
         values = score.pop("dimensions", {}) | {"car": self.board.has_cars and car}
         if values := {name: value for name, value in values.items() if value}:
             score["dimensions"] = values
+        if ticket.build and self.playing.random() >= mistakes:
+            score["build"] = ticket.build
         if ticket.season and ticket.season.end <= self.now:
             self.overrun_seasons.add(ticket.season)
         self.send_run(*self.with_ticket(score, ticket.response["ticket"]))
@@ -229,7 +242,7 @@ class RunSteps(GuestSteps):
         return None
 
     def evidence_size(self, run: Run) -> int | None:
-        return None if run.state in FINAL else self.attachment_sizes.get(run.score.body["metadata"]["run"])
+        return self.attachment_sizes.get(run.score.body["metadata"]["run"]) if run.has_recording and run.state != "accepted" else None
 
     def wait_for_runs(self, state: str | None = None, user: str | None = None, key: str | None = None) -> None:
         runs = self.run_board.listed(*([state] if state else [] if user else WAITING), user=user)
@@ -250,6 +263,20 @@ class RunSteps(GuestSteps):
         content = run.score.body["metadata"] if self.evidence_size(run) else {"code": "attachment_not_found"}
         self.check(f"GET /runs/{run.id}", lambda: refusal or self.run_board.document(run), key=player)
         self.seen["evidence read"] += "code" not in self.check(f"GET /runs/{run.id}/attachment", lambda: refusal or content, key=player)
+
+    def check_attachments(self, request: str, entries: list[Document]) -> None:
+        """An entry with a recording has what a game needs to replay it."""
+        super().check_attachments(request, entries)
+        if "runs" not in self.features:
+            return
+        board, bodies = self.run_board, {score.body["metadata"]["run"]: score.body for score in self.board.scores}
+        tables = {self.target("GET /top", metadata="true", **season.query): season.table for season in board.seasons()}
+        for row in entries:
+            body = bodies[row["metadata"]["run"]] if "attachment_bytes" in row else {}
+            ticket, entry = board.tickets.get(body.get("run", "")), tables.get(request, board.all_time).entries[row["user"]]
+            seed = ticket.response["seed"] if ticket and not board.withholds(entry, self.now) else None
+            self.compare(request, row, {"user": row["user"], "seed": seed, "build": body.get("build")})
+            self.seen["seed of an entry"] += bool(seed)
 
     def check_settings(self) -> None:
         super().check_settings()
@@ -297,7 +324,7 @@ class RunSteps(GuestSteps):
         for run in board.check_unverified(self.now):
             # The server keeps it while such a season is on disk. A rejection prevents that an entry falls back to it.
             if any(season.is_sealed and season.start <= run.score.at < season.end for season in board.seasons()):
-                self.lingering.add(run.score.body["metadata"]["run"])
+                self.lingering[run.score.body["metadata"]["run"]] = run.score.at
                 if run.id:
                     self.ask(f"POST /runs/{run.id}/verdict", {"verdict": "reject"})
         for run in board.listed(*FINAL):
@@ -305,7 +332,7 @@ class RunSteps(GuestSteps):
             if run.decided_at and (rest := run.decided_at + RETENTION - self.now) < timedelta(minutes=30):
                 board.runs.remove(run)
                 if rest > timedelta(minutes=-30):
-                    self.lingering.add(run.score.body["metadata"]["run"])
+                    self.lingering[run.score.body["metadata"]["run"]] = run.score.at
 
     def queue_winners(self) -> None:
         """Reading a closed season's result queues the unverified runs that would win a prize."""

@@ -2,7 +2,7 @@
 
 import math
 from collections import Counter
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 
 from laureld import Document
@@ -29,6 +29,8 @@ class Run:
     is_ranked: bool
     former_values: dict[str, str]
     """The player's dimensions when it arrived."""
+    outcome: Document
+    """Its `windows` and `levels`: foreseen, until it is entered."""
     id: str | None = None
     """Without a ticket, it is unknown until a list has shown it."""
     seat: Seat | None = None
@@ -38,6 +40,10 @@ class Run:
     """The server has worded it."""
     expires_at: datetime | None = None
     decided_at: datetime | None = None
+    is_decided_by_moderator: bool = False
+    has_recording: bool = True
+    clears: list[object] = field(default_factory=list)
+    """What has taken its level's entries out since it arrived."""
 
     def holds(self, entry: Entry | None) -> bool:
         return bool(entry and entry.metadata == self.score.body["metadata"])
@@ -46,12 +52,15 @@ class Run:
         return season.start <= self.score.at < season.end and season.window not in self.late_windows
 
 
+def ranks_of(response: Document) -> Document:
+    return {"windows": response["windows"], "levels": response.get("levels")}
+
+
 class RunBoard(Board):
     def __init__(self, definition: Document, banned: set[str], history: str, seen: Counter[str], *, has_snapshots: bool) -> None:
         super().__init__(definition, banned, history, seen, has_snapshots=has_snapshots)
         self.runs: list[Run] = []
         """In order of arrival."""
-        self.tickets: dict[str, Ticket] = {}
         if self.tournament:
             self.tournament.is_awaited = lambda seat: any(run.seat is seat for run in self.listed(*WAITING))
 
@@ -61,6 +70,9 @@ class RunBoard(Board):
 
     def listed(self, *states: str, user: str | None = None) -> list[Run]:
         return [run for run in self.runs if run.state in (states or [run.state]) and user in (None, run.score.user)]
+
+    def received(self) -> list[Score]:
+        return [*self.scores, *(run.score for run in self.runs)]
 
     def values_of(self, score: Score) -> list[float]:
         return list(map(rounded, score.body["scores"], self.definition["columns"]))
@@ -74,7 +86,7 @@ class RunBoard(Board):
         score, ticket = run.score, run.ticket
         times = {"at": score.at, "started_at": ticket.started_at if ticket else None, "expires_at": run.expires_at,
                  "decided_at": run.decided_at}
-        return {"user": score.user, "metadata": score.body["metadata"], "state": run.state, "ranked": run.is_ranked,
+        return {"user": score.user, "metadata": score.body["metadata"], "state": run.state, "ranked": run.is_ranked, **run.outcome,
                 "seed": ticket and ticket.response["seed"], **self.submitted(score), **({"id": run.id} if run.id else {}),
                 **{name: score.body[name] for name in ("dimensions", "build") if name in score.body},
                 **{name: time and text(time) for name, time in times.items()}, **({} if run.has_own_reason else {"reason": run.reason})}
@@ -100,12 +112,58 @@ class RunBoard(Board):
         runs = (season.table if season else self.all_time).runs
         return Table(self.all_time.order, dict(self.entries(season, car)), runs, is_level=bool(car))
 
+    def played_season(self, at: datetime) -> Season | None:
+        """That of the seed."""
+        return self.windows["day"].at(at) if self.definition["runs"]["seed"] == "season" else None
+
+    def withholds(self, entry: Entry, now: datetime) -> bool:
+        """Its recording and its seed."""
+        season = self.played_season(entry.at) if self.definition["runs"].get("recordings") == "after_season" else None
+        return bool(season and not (season.is_sealed or self.windows["day"].is_over(season, now)))
+
+    # Start
+
+    def start(self, user: str, car: str | None, build: str | None, now: datetime) -> Ticket:
+        rule, day, tournament = self.definition["runs"], self.windows["day"], self.tournament
+        self.check_declared(car)
+        if build in self.definition["builds"]["refused"]:
+            raise RefusedError("build_refused")
+        if (season := self.played_season(now)) and day.is_over(season, now):
+            raise RefusedError("unknown_season")
+        if car in self.levels.retired():
+            raise RefusedError("level_retired")
+        uses_attempt, ends = rule.get("attempt") == "start", [now + timedelta(seconds=rule["ticket_seconds"])]
+        ticket = Ticket(user, car, build, now, ends[0], day.at(now) if uses_attempt else season, uses_attempt)
+        if tournament and uses_attempt:
+            tournament.admit(user, now, now)
+            tournament.play(user, self.values[user].get("country") or None, now).ticket = ticket
+            self.seen["attempt used at the start"] += 1
+        if tournament and (deadline := tournament.deadline(user, now, needs_attempt=not uses_attempt)):
+            ends.append(deadline)
+        if not ticket.season:
+            ticket.expires_at = min(ends)
+            return ticket
+        closing, last = day.closing(ticket.season), self.seasons_at(ticket.season.last_instant)
+        # A season that has yet to begin can't be kept open.
+        ticket.expires_at = min([*ends, closing, *(self.windows[each.window].closing(each) for each in last if now < each.start)])
+        for each in last if ticket.season.end <= ticket.expires_at else []:
+            if each.start <= now and self.windows[each.window].closing(each) < closing:
+                self.open(each, now)
+                each.seals_at = each.kept_until = max(closing, each.kept_until or closing)
+                self.seen["season kept open for a ticket"] += 1
+        return ticket
+
+    def seasons_at(self, at: datetime) -> list[Season]:
+        return [season for window in self.windows.values() if (season := window.at(at)).start <= at < season.end]
+
     # Arrival
 
     def submit(self, body: Document, now: datetime, *, by_player: bool = False) -> Document:
         self.check_bounds(body, now, by_player=by_player)
         if ticket := self.tickets.get(body.get("run", "")):
             body = body | {"at": ticket.date(body, self.windows["day"], now).isoformat()}
+            if ticket.started_at < self.levels.cleared_at.get(ticket.car or "", ticket.started_at):
+                raise RefusedError("level_cleared")
         elif "run" in body or (by_player and self.definition["runs"]["required"]):
             raise RefusedError("run_invalid" if "run" in body else "run_required")
         if self.verification and (ticket or by_player):
@@ -114,32 +172,41 @@ class RunBoard(Board):
             response = super().submit(body, now, by_player=by_player)
         if ticket:
             ticket.is_used = True
+            self.seen.update({"ticket for a retired level": ticket.car in self.levels.retired(),
+                              "ticket for a refused build": ticket.build in self.definition["builds"]["refused"]})
         return {"pending": None} | response
 
     def receive(self, score: Score, seasons: dict[Season, bool], ticket: Ticket | None, now: datetime) -> Document:
         timely = [season for season, is_late in seasons.items() if not is_late]
         outcomes = {(season, car): self.enter(self.copy(season, car), score) for season in [None, *timely] for car in {None, score.car}}
-        response: Document = {"leaderboard": self.definition["id"], "user": score.user}
+        whole, level = (outcomes[None, car] | {"accepted": False, "windows": [
+            season.query | (LATE if is_late else in_season(outcomes[season, car]) | {"accepted": False})
+            for season, is_late in seasons.items()]} for car in (None, score.car))
+        forecast = {"leaderboard": self.definition["id"], "user": score.user} | whole
+        forecast |= {"levels": [level | {"dimension": "car", "value": score.car}]} if score.car else {}
         if not (changed := [ranking for ranking, outcome in outcomes.items() if outcome["accepted"]]):
             self.take_seat(score, now)
+            self.last_days[score.user] = now.date()
             self.seen["run changed nothing"] += 1
-            whole, level = (outcomes[None, car] | {"windows": [season.query | (LATE if is_late else in_season(outcomes[season, car]))
-                                                               for season, is_late in seasons.items()]} for car in (None, score.car))
-            return response | whole | ({"levels": [level | {"value": score.car}]} if score.car else {})
+            return forecast
         waits = "operator" in score.body or any(self.best_rank(score, *ranking) <= self.depth(*ranking) for ranking in changed)
         run = Run(score, {season.window for season in seasons if seasons[season]}, ticket, is_ranked=not waits,
-                  former_values=dict(self.values[score.user]))
+                  former_values=dict(self.values[score.user]), outcome=ranks_of(forecast))
         if waits:
             self.make_room(run, now)
         self.runs.append(run)
         run.seat = self.take_seat(score, now)
         if not waits:
             self.seen["run unverified"] += 1
-            return self.apply(score, seasons, run.seat, now)
+            run.outcome = ranks_of(response := self.apply(score, seasons, run.seat, now))
+            return response
         for season in timely:
             self.open(season, now)
         self.enqueue(run, now)
-        return response | self.submitted(score) | {"accepted": False, "pending": True, "rank": outcomes[None, None]["rank"], "windows": []}
+        if score.user in self.all_time.entries:
+            self.last_days[score.user] = now.date()
+        return {name: value for name, value in forecast.items() if name not in ("score", "scores")} | self.submitted(score) | {
+            "pending": True}
 
     def best_rank(self, score: Score, season: Season | None, car: str | None) -> int:
         """Ahead of all equal scores."""
@@ -147,29 +214,28 @@ class RunBoard(Board):
         table.order = table.order | {"tie": "shared_dense" if table.order["tie"] == "shared_dense" else "shared_with_gap"}
         return int(self.enter(table, score)["rank"])
 
+    def order(self, run: Run) -> tuple[list[float], datetime]:
+        return badness(self.values_of(run.score), self.definition["columns"]), run.score.at
+
     def make_room(self, new: Run, now: datetime) -> None:
         def entries(run: Run) -> object:
             """Equal for runs of which only the best will count."""
             body, at = run.score.body, run.score.at
             if run.is_ranked or body.keys() & {"if", "operator"} or ("at" in body and datetime.fromisoformat(body["at"]) != at):
                 return run
-            seasons = [season for window in self.windows.values() if (season := window.at(at)).start <= at < season.end]
-            return body.get("dimensions"), run.late_windows, seasons
-
-        def order(run: Run) -> tuple[list[float], datetime]:
-            return badness(self.values_of(run.score), self.definition["columns"]), run.score.at
+            return body.get("dimensions"), run.late_windows, self.seasons_at(at)
 
         own = self.listed(*WAITING, user=new.score.user)
         total, alike = HIDDEN_LIMITS if new.score.user in self.moderation.hidden() else LIMITS
-        rivals = sorted((run for run in own if self.keeps_best() and entries(run) == entries(new)), key=order)
-        if (len(own) >= total or len(rivals) >= alike) and rivals and (rivals[1:] or order(new) < order(rivals[0])):
-            rivals[-1].has_own_reason = True
+        rivals = sorted((run for run in own if self.keeps_best() and entries(run) == entries(new)), key=self.order)
+        if (len(own) >= total or len(rivals) >= alike) and rivals and (rivals[1:] or self.order(new) < self.order(rivals[0])):
+            rivals[-1].has_own_reason, rivals[-1].has_recording = True, False
             self.finish(rivals[-1], "expired", None, now)
         elif len(own) >= total:
             raise RefusedError("plan_limit")
 
-    def enqueue(self, run: Run, now: datetime) -> None:
-        run.state = "pending" if self.verification["by"] == "server" else "review"
+    def enqueue(self, run: Run, now: datetime, by: str | None = None) -> None:
+        run.state = "pending" if (by or self.verification["by"]) == "server" else "review"
         run.expires_at = now + timedelta(seconds=self.verification["wait_seconds"])
         self.seen["run moved up" if run.is_ranked else "run waited"] += 1
 
@@ -183,9 +249,13 @@ class RunBoard(Board):
         elif verdict == "review":
             run.state, run.reason = state, reason or run.reason
         else:
+            run.is_decided_by_moderator = run.state == "review"
             if verdict == "reject" and run.is_ranked:
                 self.withdraw(run, now)
                 self.seen["ranked run rejected"] += 1
+            elif verdict == "accept" and not run.is_ranked and run.clears:
+                state, run.has_own_reason = "expired", True
+                self.seen["run of a cleared level"] += 1
             elif verdict == "accept" and not run.is_ranked and not self.accept(run, now):
                 state, run.has_own_reason = "rejected", True
                 self.seen["run ruled out meanwhile"] += 1
@@ -193,15 +263,27 @@ class RunBoard(Board):
         return self.document(run)
 
     def accept(self, run: Run, now: datetime) -> bool:
-        score = run.score
-        seasons = {season: season.is_sealed or name in run.late_windows for name, window in self.windows.items()
-                   if (season := window.at(score.at)).start <= score.at < season.end}
+        """As of its arrival, so bounds, builds and levels aren't checked again."""
+        score, user = run.score, run.score.user
+        seasons = {season: season.is_sealed or season.window in run.late_windows for season in self.seasons_at(score.at)}
         try:
-            self.check_terms(score.body, seasons, now)
+            if "if" in score.body:
+                self.require(score.body["if"], user, seasons)
         except RefusedError:
             return False
+        if self.excludes(run):
+            return False
+        self.seen["run accepted on a retired level"] += score.car in self.levels.retired()
+        arrival = run.former_values | score.values
+        joined = [season for season, is_late in seasons.items() if not is_late and user not in season.table.entries]
         score.values = {name: value for name, value in score.values.items() if not self.is_outdated(run, name)}
-        self.apply(score, seasons, run.seat, now)
+        run.outcome = ranks_of(self.apply(score, seasons, run.seat, now))
+        for season in joined:
+            for rule in self.definition["groups"]:
+                values, clan = season.table.values[user], arrival.get(name := rule["dimension"], "")
+                if (season.end <= now and not season.is_backfill) or (clan and rule["switching"] == "next_season"):
+                    self.seen["clan of the arrival"] += values.get(name, "") != clan
+                    values[name] = clan
         return True
 
     def is_outdated(self, run: Run, dimension: str) -> bool:
@@ -213,18 +295,67 @@ class RunBoard(Board):
 
     def finish(self, run: Run, state: str, reason: str | None, now: datetime) -> None:
         if len(decided := self.listed(*FINAL, user=run.score.user)) >= DECIDED_MAX:
-            self.runs.remove(decided[0])
+            least_worth = max(decided, key=self.order) if self.keeps_best() else decided[0]
+            self.runs.remove(next((each for each in decided if each.state == "accepted"), least_worth))
         run.state, run.reason, run.expires_at, run.decided_at = state, reason, None, now
+        if self.tournament and run.has_recording:
+            self.tournament.update_seat(run.score.user, run.score.at)
         self.seen[f"run {state}"] += 1
 
+    def reopen(self, selection: Document, now: datetime) -> Document:
+        by, runs = selection.get("by", self.verification["by"]), []
+        for run in self.runs:
+            is_selected = (selection.get("build") in (None, run.score.body.get("build"))
+                           and selection.get("from", "0") <= text(run.score.at) < selection.get("until", "9"))
+            is_selected &= run.state in ("rejected", "expired")
+            refusal = "level_cleared" if run.clears else "score_struck" if self.excludes(run) else None
+            if "run" not in selection:
+                is_skipped = (run.state == "expired" and run.has_own_reason) or (run.is_decided_by_moderator and by == "server")
+                runs += [run] * (is_selected and not (refusal or is_skipped))
+                self.seen["reopening skipped a run"] += is_selected and is_skipped
+            elif run.id == selection["run"]:
+                if run.state == "accepted" or (is_selected and refusal):
+                    raise RefusedError("run_decided" if run.state == "accepted" else refusal)
+                runs += [run] * is_selected
+        for run in runs:
+            if run.is_ranked:
+                # The former one stays withdrawn.
+                run.score = Score(run.score.body, run.score.at)
+                self.seen["ranked run reopened"] += 1
+            run.is_ranked = run.has_own_reason = run.is_decided_by_moderator = False
+            run.reason = run.decided_at = None
+            self.enqueue(run, now, by)
+        late = sum(any(season.is_sealed and season.seals_at for season in self.seasons_at(run.score.at)) for run in runs)
+        self.seen.update({"run reopened": len(runs), "run reopened too late": late})
+        return {"reopened": len(runs), "late": late}
+
+    def excludes(self, run: Run) -> bool:
+        """Whether a replay would have taken it out."""
+        return run.score in self.all_time.excluded
+
     def withdraw(self, run: Run, now: datetime) -> None:
-        for table in self.tables():
-            table.excluded.add(run.score)
+        run.score.is_withdrawn = True
         self.recompute(run.score, now)
 
     def remove(self, user: str) -> None:
         super().remove(user)
         self.runs[:] = [run for run in self.runs if run.score.user != user]
+
+    def clear_level(self, car: str, now: datetime) -> None:
+        super().clear_level(car, now)
+        for run in [run for run in self.runs if run.score.car == car]:
+            run.clears.append(self.levels.undoable[car])
+
+    def remove_from_level(self, user: str, car: str, now: datetime) -> None:
+        super().remove_from_level(user, car, now)
+        for run in [run for run in self.listed(user=user) if run.score.car == car]:
+            run.clears.append("removal")
+
+    def undo_level_clear(self, car: str, now: datetime) -> None:
+        clear = self.levels.undoable.get(car)
+        super().undo_level_clear(car, now)
+        for run in self.runs:
+            run.clears = [each for each in run.clears if each is not clear]
 
     # What the server does by itself
 
@@ -255,7 +386,9 @@ class RunBoard(Board):
                 self.finish(run, "expired", None, now)
 
     def postpones(self, season: Season, now: datetime) -> bool:
-        if season.is_backfill or not any(run.counts_in(season) for run in self.listed(*WAITING)):
+        runs, banned = [run for run in self.listed(*WAITING) if run.counts_in(season)], self.moderation.banned | self.moderation.by_hand
+        if season.is_backfill or all(run.clears or run.score.user in banned for run in runs):
+            self.seen["void run held no season"] += bool(runs) and not season.is_backfill
             return False
         self.seen["season waited for a run"] += not season.overtime
         season.overtime = season.overtime or now + timedelta(seconds=self.rules(season)["runs"]["verify"]["wait_seconds"])

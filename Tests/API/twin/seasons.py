@@ -28,6 +28,8 @@ class Season:
     """None until its first score, and after it has expired."""
     overtime: datetime | None = None
     """Until when it waits for its runs."""
+    kept_until: datetime | None = None
+    """Until when it takes players' scores for the sake of a ticket."""
     is_backfill: bool = False
     has_ended_early: bool = False
     definition: Document | None = None
@@ -59,6 +61,10 @@ class Season:
     @property
     def is_sealed(self) -> bool:
         return self.definition is not None
+
+    @property
+    def last_instant(self) -> datetime:
+        return self.end - timedelta.resolution
 
     @property
     def query(self) -> Document:
@@ -100,6 +106,9 @@ class Window:
     def is_over(self, season: Season, now: datetime) -> bool:
         return self.closing(season) <= now
 
+    def takes_players(self, season: Season, now: datetime) -> bool:
+        return now < max(season.end + self.grace, season.kept_until or now)
+
     def open_count(self) -> int:
         return sum(bool(season.seals_at) and not season.is_sealed for season in self.seasons)
 
@@ -112,11 +121,12 @@ class Window:
         name, _, number = season.id.partition(".")
         if "every" in self.rule:
             self.add(f"{name}.{int(number or 1) + 1}", now, season.end)
-        season.end, season.has_ended_early = now, True
+        season.end, season.has_ended_early, season.kept_until = now, True, None
         season.seals_at = self.closing(season)
 
     def move(self, start: datetime, end: datetime) -> None:
         self.rule = self.rule | {"from": text(start), "until": text(end)}
         season = self.seasons[0]
+        season.kept_until = season.kept_until if end == season.end else None
         season.id, season.start, season.end = self.rule["from"][:16], start, end
-        season.seals_at = season.seals_at and self.closing(season)
+        season.seals_at = season.seals_at and (season.kept_until or self.closing(season))

@@ -28,8 +28,10 @@ from twin.definitions import (
     LEVEL_FEATURES,
     MANAGING_FEATURES,
     START,
+    TICKET_FEATURES,
     TIES,
     WINNER_FEATURES,
+    challenge_rules,
     definition,
     has_cars,
     managing_rules,
@@ -91,6 +93,9 @@ class Session:
         self.managing = Random(f"managing {seed}")
         """Chooses what concerns corrections, declared levels, championship rules and adjustments."""
         self.features |= {name for name in MANAGING_FEATURES if self.managing.random() < 0.8 and "levels" in self.features} - without
+        self.playing = Random(f"tickets {seed}")
+        """Chooses what concerns reopened runs, builds at the start and daily challenges."""
+        self.features |= {name for name in TICKET_FEATURES if self.playing.random() < 0.75 and "runs" in self.features} - without
         self.blocking = Random(f"blocks {seed}")
         """Chooses blocks, so that they don't affect the other steps."""
         self.history = self.chance.choice(["all", "all", "all", "changes", "changes", "none"])
@@ -128,6 +133,7 @@ class Session:
         # With dense ranks, a score can move others up, which the server might notice in the middle of a step.
         ties = [tie for tie in TIES if tie != "shared_dense" or "unverified" not in self.features]
         made = definition(self.chance, name, self.chance.choice(ties), self.features)
+        made |= challenge_rules(self.playing, made, self.features)
         made |= winner_rules(self.naming, made, self.features, is_new=True)
         made |= managing_rules(self.managing, made, self.features)
         # A leaderboard with snapshots can't be replayed.

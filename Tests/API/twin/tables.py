@@ -53,7 +53,7 @@ class Table:
         return ranked({user: entry for user, entry in (self.runs[car] | self.erased_runs[car]).items() if user in users}, self.order)
 
     def counted(self, user: str) -> list[Score]:
-        return [score for score in self.scores.get(user, []) if not score.is_struck and score not in self.excluded]
+        return [score for score in self.scores.get(user, []) if not (score.is_struck or score.is_withdrawn or score in self.excluded)]
 
     def fold(self, scores: Iterable[Score]) -> Entry | None:
         entry, levels = None, dict[str, Entry]()

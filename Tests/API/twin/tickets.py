@@ -1,6 +1,6 @@
 """The tickets of one leaderboard. Each belongs to a player and a level, expires, and counts once."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 
 from laureld import Document
@@ -9,25 +9,31 @@ from twin.entries import RefusedError
 from twin.seasons import Season, Window
 
 
-@dataclass
+@dataclass(eq=False)
 class Ticket:
     user: str
     car: str | None
+    build: str | None
+    """None if the start named none."""
     started_at: datetime
     expires_at: datetime
     season: Season | None
-    """Of its seed."""
-    response: Document
+    """Of its seed or its attempt. The run counts there, wherever it ends."""
+    has_used_attempt: bool
+    response: Document = field(default_factory=dict)
     is_used: bool = False
     is_revoked: bool = False
 
+    def limit(self, time: datetime) -> datetime:
+        return min(time, self.season.last_instant) if self.season else time
+
     def date(self, body: Document, window: Window, now: datetime) -> datetime:
         """Checks the ticket without using it up, and returns the time of its score."""
-        if self.is_revoked or (self.user, self.car) != (body["user"], body.get("dimensions", {}).get("car")):
+        is_own = (self.user, self.car) == (body["user"], body.get("dimensions", {}).get("car")) and self.build in (None, body.get("build"))
+        if self.is_revoked or not is_own:
             raise RefusedError("run_invalid")
         if self.expires_at <= now or (self.season and window.is_over(self.season, now)):
             raise RefusedError("run_expired")
         if self.is_used:
             raise RefusedError("run_used")
-        at = max(datetime.fromisoformat(body["at"]) if "at" in body else now, self.started_at)
-        return min(at, self.season.end - timedelta.resolution) if self.season else at
+        return self.limit(max(datetime.fromisoformat(body["at"]) if "at" in body else now, self.started_at))

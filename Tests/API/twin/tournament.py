@@ -1,5 +1,6 @@
 """Who plays in a tournament, with whom, and in which league."""
 
+import math
 from collections import Counter, defaultdict
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -9,6 +10,7 @@ from laureld import Document
 
 from twin.entries import RefusedError, reaches, row_of, text
 from twin.seasons import Season, Window
+from twin.tickets import Ticket
 
 Rivals = Callable[[Season, str | None], list[Document]]
 """Returns the places of a cohort."""
@@ -24,6 +26,10 @@ class Seat:
     used: int = 0
     extra: int = 0
     is_counted: bool = True
+    is_released: bool = False
+    """Its player has neither an entry nor a waiting run, and leaves their place in a limited field to others."""
+    ticket: Ticket | None = None
+    """The last one that used an attempt, while a repeated start returns it."""
 
 
 class Tournament:
@@ -32,14 +38,19 @@ class Tournament:
         self.taken_leagues: dict[tuple[str, str], str] = {}
         """By season and player, once they have joined a later season."""
         self.last_seats: dict[str, Seat] = {}
+        self.own_seats: dict[str, dict[Season, Seat]] = defaultdict(dict)
+        """By player. A ticket may count in an earlier season than that of their last seat."""
         self.seats: dict[str, list[Seat]] = defaultdict(list)
         """By season. The seat of an erased player stays taken."""
         self.is_awaited: Callable[[Seat], bool] = lambda _seat: False
         """Whether a run that was played from the seat waits for a verdict."""
 
     def seat(self, user: str, now: datetime) -> Seat | None:
-        seat = self.last_seats.get(user)
-        return seat if seat and seat.season is self.window.at(now) else None
+        return self.own_seats[user].get(self.window.at(now))
+
+    def forget(self, user: str) -> None:
+        self.last_seats.pop(user, None)
+        self.own_seats.pop(user, None)
 
     def until(self, season: Season, **starts: datetime | None) -> datetime:
         limits = {"duration_seconds": season.start, **starts}
@@ -50,12 +61,12 @@ class Tournament:
         return max(0, self.rules["attempts"] + (seat.extra - seat.used if seat else 0)) if "attempts" in self.rules else None
 
     def players(self, season: Season, own: Seat | None = None) -> int:
-        count = sum(seat.is_counted or seat is own for seat in self.seats[season.id])
-        return int(min(count, self.rules.get("capacity", count)))
+        count = sum(seat.is_counted and not seat.is_released for seat in self.seats[season.id])
+        return count + bool(own and not own.is_counted and count < self.rules["capacity"])
 
     def has_room(self, users: list[str], now: datetime) -> bool:
-        count = self.players(self.window.at(now)) + sum(not self.seat(user, now) for user in users)
-        return bool(count <= self.rules.get("capacity", count))
+        needed = sum(not (seat := self.seat(user, now)) or seat.is_released for user in users)
+        return not needed or bool(self.players(self.window.at(now)) + needed <= self.rules.get("capacity", math.inf))
 
     def require_room(self, user: str, now: datetime) -> None:
         season = self.window.at(now)
@@ -63,7 +74,8 @@ class Tournament:
             raise RefusedError("joining_closed")
         if not self.has_room([user], now):
             raise RefusedError("tournament_full")
-        if "leagues" in self.rules and (last := self.last_seats.get(user)) and not last.season.is_sealed and self.is_awaited(last):
+        last = self.last_seats.get(user)
+        if "leagues" in self.rules and last and last.season.start < season.start and not last.season.is_sealed and self.is_awaited(last):
             raise RefusedError("season_not_final")
 
     def join(self, user: str, match: str | None, now: datetime) -> Seat:
@@ -79,13 +91,18 @@ class Tournament:
             seat.cohort = with_room[0] if with_room else len({other.cohort for other in others}) + 1
             self.seen["cohort filled"] += bool(alike and not with_room)
         seat.is_counted = "capacity" not in self.rules or user not in self.banned
-        if "leagues" in self.rules and (last := self.last_seats.get(user)):
-            self.taken_leagues[last.season.id, user] = self.league_after(last.season, user, str(last.cohort))
         others.append(seat)
+        self.own_seats[user][season] = seat
+        if (last := self.last_seats.get(user)) and last.season.start > season.start:
+            self.seen["seat in an earlier season"] += 1
+            return seat
+        if "leagues" in self.rules and last:
+            self.taken_leagues[last.season.id, user] = self.league_after(last.season, user, str(last.cohort))
         self.last_seats[user] = seat
         return seat
 
-    def admit(self, user: str, at: datetime, now: datetime) -> None:
+    def admit(self, user: str, at: datetime, now: datetime, ticket: Ticket | None = None) -> None:
+        now = ticket.limit(now) if ticket else now
         season, seat = self.window.at(now), self.seat(user, now)
         if now >= self.until(season, play_seconds=seat.joined_at if seat else None) or self.window.at(at) is not season:
             raise RefusedError("tournament_closed")
@@ -93,18 +110,45 @@ class Tournament:
             raise RefusedError("not_joined")
         if not seat:
             self.require_room(user, now)
+        elif ticket and ticket.has_used_attempt:
+            return
         if self.attempts_left(seat) == 0:
             raise RefusedError("no_attempts_left")
+        if not self.has_room([user], now):
+            raise RefusedError("tournament_full")
 
-    def play(self, user: str, match: str | None, now: datetime) -> Seat:
-        seat = self.join(user, match, now)
-        seat.used += 1
+    def play(self, user: str, match: str | None, now: datetime, ticket: Ticket | None = None) -> Seat:
+        moment = ticket.limit(now) if ticket else now
+        is_paid = ticket and ticket.has_used_attempt and self.seat(user, moment)
+        seat = self.join(user, match, moment)
+        seat.used, seat.is_released = seat.used + (not is_paid), False
+        self.seen["attempt in the grace period"] += moment < now
         return seat
+
+    def deadline(self, user: str, now: datetime, *, needs_attempt: bool) -> datetime | None:
+        """Until when it takes the score of a run that starts now. The season's own end is no limit."""
+        season, seat = self.window.at(now), self.seat(user, now)
+        if now >= (end := self.until(season, play_seconds=seat.joined_at if seat else None)):
+            raise RefusedError("tournament_closed")
+        if needs_attempt and self.attempts_left(seat) == 0:
+            raise RefusedError("no_attempts_left")
+        if not (seat or self.rules.get("join_required")) and now >= (end := self.until(season, join_seconds=season.start)):
+            raise RefusedError("joining_closed")
+        return end if end < season.end or self.window.duration else None
+
+    def update_seat(self, user: str, at: datetime) -> None:
+        """After the verdict on a run of that time."""
+        if (seat := self.seat(user, at)) and seat.is_counted and not seat.season.is_sealed:
+            is_limited = "capacity" in self.rules and not self.rules.get("join_required")
+            seat.is_released = is_limited and user not in seat.season.table.entries and not self.is_awaited(seat)
+            self.seen["seat released"] += seat.is_released
 
     def next_league(self, user: str, season: Season) -> str | None:
         present, last = self.rules.get("leagues"), self.last_seats.get(user)
         if not present or not last:
             return present["names"][0] if present else None
+        if last.season.start > season.start:
+            return last.league
         missed = 0
         while (season := self.window.before(season)) is not last.season:
             missed += 1

@@ -1,0 +1,211 @@
+"""A run counts as if it had been accepted when it arrived. This checks that without the model.
+
+Two leaderboards get the same requests. One has each verdict at once, and the other has them late and in any order.
+"""
+
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from datetime import datetime, timedelta
+from random import Random
+from typing import Any
+
+from laureld import Document
+
+from twin.comparison import by_player, difference
+from twin.definitions import BUILDS, LEVELS, START, TIES, VALUES, challenge_rules, changeable_rules, definition, some
+from twin.entries import text
+from twin.run_steps import REPEAT_SECONDS
+from twin.score_steps import UPDATE
+from twin.seasons import Season, Window
+from twin.session import MismatchError, Session
+from twin.tables import Table
+
+NAMES = PROMPT, TARDY = "prompt", "tardy"
+USERS = ["ivy", "jon", "kim", "lou"]
+FEATURES = {"runs", "levels", "level-clears", "tournaments", "fixed-dates", "challenges"}
+# With more, a player's run may make room for a better one.
+WAITING_MAX = 7
+OWN_FIELDS = {"leaderboard", "settled_at", "next"}
+
+
+def comparable(value: Any) -> Any:
+    if isinstance(value, dict):
+        return {name: comparable(each) for name, each in value.items() if name not in OWN_FIELDS}
+    return list(map(comparable, value)) if isinstance(value, list) else value
+
+
+@dataclass
+class Play:
+    start: Document
+    day: Season
+    tickets: list[str]
+
+
+@dataclass
+class Verdict:
+    run: str
+    user: str
+    at: datetime
+    body: Document
+
+
+@dataclass
+class PromptVerdicts:
+    session: Session
+    chance: Random
+    now: datetime = START
+    plays: list[Play] = field(default_factory=list)
+    waiting: list[Verdict] = field(default_factory=list)
+    overrun_days: set[Season] = field(default_factory=set)
+
+    def play(self, count: int) -> None:
+        self.create()
+        weights: dict[Callable[[], None], float] = {
+            self.play_run: 10, self.start_run: 3, self.finish_run: 3, self.decide_one: 3, self.wait: 4, self.set_level: 2,
+            self.change_rules: 2, self.change_clan: 2, self.clear_level: 0.7, self.ban: 0.3}
+        for step in self.chance.choices(list(weights), list(weights.values()), k=count):
+            step()
+        self.move_clocks(self.chance.choice([1, 30, 200]))
+        while self.waiting:
+            self.decide_one()
+        self.move_clocks(200)
+        self.compare_rankings()
+
+    def create(self) -> None:
+        made = self.made = definition(self.chance, PROMPT, self.chance.choice(TIES), FEATURES)
+        made |= challenge_rules(self.chance, made, FEATURES)
+        made["runs"]["verify"] = {"by": "server", "top": "all", "wait_seconds": 30 * 86_400}
+        # A waiting run takes a place in a limited field, and keeps its player out of the next league.
+        for name in ("capacity", "leagues"):
+            made.get("tournament", {}).pop(name, None)
+        made |= changeable_rules(self.chance, made, FEATURES)
+        self.windows = [Window(rule, Table({})) for rule in made["windows"]]
+        for name in NAMES:
+            self.session.check("POST /v1/leaderboards", dict, made | {"id": name})
+        self.move_clocks(0)
+        for user in USERS[1:]:
+            self.both(f"PUT /memberships/{user}?by=clan&group={self.chance.choice(VALUES['clan'])}")
+
+    def ask(self, name: str, request: str, body: Document | None = None, key: str | None = None) -> Document:
+        self.session.name = name
+        self.session.pause()
+        return self.session.ask(request, body, key=key)
+
+    def both(self, request: str, body: Document | None = None) -> list[Document]:
+        return self.agreeing(request, [self.ask(name, request, body) for name in NAMES])
+
+    def agreeing(self, request: str, responses: list[Document]) -> list[Document]:
+        if len({response.get("code") for response in responses}) > 1:
+            raise MismatchError(f"{request} depends on the time of the verdicts: {responses}")
+        return responses
+
+    # Runs
+
+    def start_run(self) -> None:
+        chance = self.chance
+        body = {"user": chance.choice(USERS), "dimensions": {"car": chance.choice(LEVELS)}, "build": chance.choice(BUILDS)}
+        if "code" not in (responses := self.both("POST /runs", body))[0]:
+            self.plays.append(Play(body, self.windows[0].at(self.now), [response["ticket"] for response in responses]))
+        if "attempt" in self.made["runs"]:
+            self.both("POST /clock", {"seconds": REPEAT_SECONDS})
+
+    def play_run(self) -> None:
+        self.start_run()
+        self.finish_run()
+
+    def finish_run(self) -> None:
+        """At most one run ends after its day, because those share its last instant, where the order of verdicts breaks ties."""
+        if not self.plays or (play := self.plays.pop()).day in self.overrun_days:
+            return
+        at, user = self.now, play.start["user"]
+        if play.day.end <= self.now:
+            self.overrun_days.add(play.day)
+            at = play.day.last_instant
+        score = play.start | {"scores": [self.chance.randint(1, 4) for _ in self.made["columns"]],
+                              "metadata": {"step": len(self.session.log)}}
+        key = self.chance.choice([None, self.session.credential(user)])
+        prompt, tardy = self.agreeing(UPDATE, [self.ask(name, UPDATE, score | {"leaderboard": name, "run": ticket}, key)
+                                               for name, ticket in zip(NAMES, play.tickets)])
+        verdict = {"verdict": "accept" if self.chance.random() < 0.8 else "reject"}
+        if prompt.get("pending"):
+            self.decide(PROMPT, Verdict(prompt["run"], user, at, verdict))
+        if tardy.get("pending"):
+            self.waiting.append(Verdict(tardy["run"], user, at, verdict))
+        self.decide_all(lambda each: each.user == user and sum(other.user == user for other in self.waiting) > WAITING_MAX)
+
+    def decide(self, name: str, verdict: Verdict) -> None:
+        self.session.name = name
+        self.session.pause()
+        self.session.check(f"POST /runs/{verdict.run}/verdict", dict, verdict.body)
+        self.session.seen["verdict after the season's end"] += name == TARDY and self.is_of_ended_season(verdict)
+
+    def decide_one(self) -> None:
+        if self.waiting:
+            self.decide(TARDY, self.waiting.pop(self.chance.randrange(len(self.waiting))))
+
+    def decide_all(self, is_due: Callable[[Verdict], bool]) -> None:
+        for verdict in filter(is_due, list(self.waiting)):
+            self.waiting.remove(verdict)
+            self.decide(TARDY, verdict)
+
+    def is_of_ended_season(self, verdict: Verdict) -> bool:
+        return any(window.at(verdict.at).start <= verdict.at < window.at(verdict.at).end <= self.now for window in self.windows)
+
+    # What happens while they wait
+
+    def move_clocks(self, hours: int) -> None:
+        self.now += timedelta(hours=hours)
+        self.both("POST /clock", {"to": text(self.now)})
+
+    def wait(self) -> None:
+        until_evening = (self.windows[0].at(self.now).end - self.now) // timedelta(hours=1) or 1
+        self.move_clocks(self.chance.choice([1, 2, 5, 24, 50, until_evening, until_evening]))
+
+    def set_level(self) -> None:
+        self.both(f"PUT /levels/{self.chance.choice(LEVELS)}", some(self.chance, 0.3, min=2, max=3, retired=True))
+
+    def change_rules(self) -> None:
+        self.both("PATCH", changeable_rules(self.chance, self.made, FEATURES) | {"only_declared_levels": self.chance.random() < 0.2})
+
+    def change_clan(self) -> None:
+        """The verdicts follow, since an entry gets the clan of its first accepted run, and after the season's end no later one."""
+        user = self.chance.choice(USERS)
+        self.both(f"PUT /memberships/{user}?by=clan&group={self.chance.choice(VALUES['clan'])}")
+        self.decide_all(lambda verdict: verdict.user == user)
+
+    def clear_level(self) -> None:
+        """A clear reaches the seasons that are open, so none may be waiting. A level exists once a run was accepted."""
+        car = self.chance.choice(LEVELS)
+        self.decide_all(self.is_of_ended_season)
+        if self.ask(TARDY, f"GET /top?ranking=car:{car}")["entries"]:
+            self.compare_seasons()
+            self.both(f"POST /levels/{car}/clear")
+
+    def ban(self) -> None:
+        self.both(f"PUT /hidden/{USERS[-1]}")
+
+    # Comparison
+
+    def compare(self, request: str, part: Callable[[Document], object] = comparable) -> None:
+        def problem() -> str | None:
+            prompt, tardy = (part(self.ask(name, request)) for name in NAMES)
+            found = difference(tardy, prompt) or difference(prompt, tardy)
+            return found and f"{request} depends on the time of the verdicts: {found}\n  prompt: {prompt}\n  tardy:  {tardy}"
+
+        self.session.wait_until(problem, "due_work")
+
+    def compare_seasons(self) -> None:
+        self.compare("GET /seasons?limit=100", lambda page: [(each["season"], each["final"]) for each in page["seasons"]])
+
+    def compare_rankings(self) -> None:
+        self.compare_seasons()
+        seasons = [f"window={each['window']}&season={each['season']}" for each in self.ask(PROMPT, "GET /seasons?limit=100")["seasons"]
+                   if each["entries"]]
+        for query in seasons:
+            self.compare(f"GET /winners?{query}", lambda page: [page["state"], by_player(page["winners"])])
+        for query in ["limit=10", *seasons]:
+            self.compare(f"GET /groups?by=clan&{query}")
+            self.compare(f"GET /top?ranking=standings&{query}", lambda page: page.get("entries"))
+            for ranking in ["scores", *(f"car:{car}" for car in LEVELS)]:
+                self.compare(f"GET /top?ranking={ranking}&metadata=true&{query}")
+        self.session.seen["season compared with prompt verdicts"] += len(seasons)

@@ -206,7 +206,7 @@ class Board:
                 raise RefusedError("invalid_value")
 
     def check_bounds(self, body: Document, now: datetime, *, by_player: bool = False) -> None:
-        """And whatever else a level requires. A ticket vouches that its level could be played."""
+        """And whatever else a level requires. A ticket vouches that its level could be played, and has its own time."""
         column = self.definition["columns"][0]
         if (value := rounded(body["scores"][0], column)) > column.get("max", 1000):
             raise RefusedError("score_out_of_bounds")
@@ -216,7 +216,7 @@ class Board:
             at = datetime.fromisoformat(body["at"]) if "at" in body else now
             ended = [season for season in self.waiting_seasons(now) if season.start <= at < season.end]
             still_counts = "run" in body or any(car not in self.terms(season)[1] for season in ended)
-            self.levels.admit(car, value, None if body.get("despite_clear") else at, still_counts=still_counts)
+            self.levels.admit(car, value, None if body.get("despite_clear") or "run" in body else at, still_counts=still_counts)
             self.seen["score despite a clear"] += at < self.levels.cleared_at.get(car, at)
 
     def check_terms(self, body: Document, seasons: dict[Season, bool], now: datetime, *, by_player: bool = False) -> None:

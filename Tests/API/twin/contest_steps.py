@@ -47,7 +47,7 @@ class ContestSteps(ModerationSteps):
     def change_rules(self) -> None:
         patch = changeable_rules(self.chance, self.board.definition, self.features)
         patch |= winner_rules(self.naming, self.board.definition | patch, self.features, is_new=False)
-        patch |= managing_rules(self.managing, patch, self.features)
+        patch |= managing_rules(self.managing, self.board.definition | patch, self.features)
         if self.name in self.replays and "builds" in self.replays[self.name].body:
             del patch["builds"]
         self.board.before_change(self.now)

@@ -21,8 +21,8 @@ WINNER_FEATURES = ["winners", "clan-rewards", "main-rankings"]
 MANAGING_FEATURES = ["corrections", "declared-levels", "championships", "adjustments"]
 # Likewise, and they need runs.
 TICKET_FEATURES = ["reopening", "builds-at-start", "challenges", "prompt-verdicts"]
-NOT_WITH_RUNS = {"expiry", "replays", "rollbacks", "limits"}
-NOT_WITH_UNVERIFIED = {"groups", "tournaments", "strikes", "snapshots", "uploads", "friends"}
+# With these, every run waits for its verdict.
+NOT_WITH_UNVERIFIED = {"groups", "tournaments"}
 # Ten minutes after the hour, some days before Europe's summer time.
 START = datetime(2031, 3, 26, 1, 10, tzinfo=UTC)
 TIES = ["first", "last", "member", "shared_with_gap", "shared_dense"]
@@ -34,7 +34,7 @@ BUILDS = ["1.0", "1.1", "1.2", "1.3", "1.4", "1.5"]
 
 def with_runs(seed: int, without: set[str]) -> tuple[set[str], set[str]]:
     """The features that a seed with runs has, and those that it lacks. Four consecutive seeds have all combinations."""
-    without = without | NOT_WITH_RUNS | ({"levels"} if seed % 4 < 2 else set())
+    without = without | ({"levels"} if seed % 4 < 2 else set())
     if seed % 2 and "unverified" not in without:
         return {*RUN_FEATURES, "tokens", "bans"}, without | NOT_WITH_UNVERIFIED
     return {"runs", "tokens"}, without
@@ -111,6 +111,9 @@ def challenge_rules(chance: Random, made: Document, features: set[str]) -> Docum
         if chance.random() < 0.4:
             rules["tournament"]["attempts"] = 4
             runs |= {"required": True, "attempt": "start"}
+    # Not modelled: the age of an attachment that the undo of a clear brings back.
+    if "level-clears" not in features and chance.random() < 0.4:
+        rules["expire"] = made.get("expire", {}) | {"attachment_days": 1}
     day, *others = made["windows"]
     return rules | {"runs": runs, "windows": [day | some(chance, 0.6, grace=hours(chance, 9)), *others]}
 
@@ -183,6 +186,10 @@ def managing_rules(chance: Random, made: Document, features: set[str]) -> Docume
                    **some(chance, 0.4 * bool(standings["points"]), points=chance.choice([[4], [6, 3, 1, 1]]))}
                   for car in sorted(LEVELS) if chance.random() < 0.4]
         rules["standings"] = standings | {"best": chance.choice([None, 1, 2, 2]), "levels": levels or None}
+    # A replay may reverse the order.
+    if "challenges" in features and "replays" not in features and (standings := (made | rules).get("standings")):
+        is_allowed = not standings["points"] and made["columns"][0]["order"] == "desc"
+        rules["standings"] = standings | {"levels_first": False if is_allowed and chance.random() < 0.7 else None}
     return rules
 
 

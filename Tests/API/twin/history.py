@@ -16,6 +16,7 @@ from twin.prompt_verdicts import PromptVerdicts
 from twin.read_steps import ReadSteps
 from twin.replay_steps import ReplaySteps
 from twin.restore_steps import RestoreSteps
+from twin.run_steps import WAITS
 from twin.seasons import MOMENT
 from twin.session import MismatchError
 from twin.social_steps import SocialSteps
@@ -35,7 +36,6 @@ LITERAL = ERASURES | BANS | {"export", "link", "read_as_player"}
 UNRANKED = {"read_ranking", "read_rewards", "read_standing", "read_groups", "read_as_player", "log_in", "renew", "offer_code",
             "redeem_code", "redeem_twice", "issue_code", "sign_out", "change_device_keys", "rename_many", "read_levels", "start_run",
             "read_runs", "read_winners", "read_by_name", "read_adjustments", "read_recording", "start_overnight"}
-WAITS = {"wait", "wait_for_evening", "wait_for_morning"}
 # These can change both leaderboards.
 PROJECT_WIDE = ERASURES | LISTS | WAITS | {"end_season", "ban", "ban_by_login", "ban_suspect", "link", "link_during_ban"}
 # These can change the leader more than once.

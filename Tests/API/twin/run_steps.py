@@ -9,7 +9,7 @@ from laureld import Document
 from twin.closing import pass_time
 from twin.comparison import difference
 from twin.definitions import LEVELS, changeable_run_rules, some
-from twin.entries import text
+from twin.entries import Entry, text
 from twin.guest_steps import GuestSteps
 from twin.rewards import Payout, conclude, payouts
 from twin.runs import FINAL, RETENTION, VERDICTS, WAITING, Run, RunBoard
@@ -19,6 +19,7 @@ from twin.session import MismatchError, outcome
 from twin.tickets import Ticket
 
 REPEAT_SECONDS = 15
+WAITS = {"wait", "wait_for_evening", "wait_for_morning"}
 
 
 class RunSteps(GuestSteps):
@@ -266,17 +267,29 @@ class RunSteps(GuestSteps):
 
     def check_attachments(self, request: str, entries: list[Document]) -> None:
         """An entry with a recording has what a game needs to replay it."""
-        super().check_attachments(request, entries)
         if "runs" not in self.features:
+            super().check_attachments(request, entries)
             return
         board, bodies = self.run_board, {score.body["metadata"]["run"]: score.body for score in self.board.scores}
-        tables = {self.target("GET /top", metadata="true", **season.query): season.table for season in board.seasons()}
+        season = next((each for each in board.seasons() if request == self.target("GET /top", metadata="true", **each.query)), None)
+        table = season.table if season else board.all_time
+        super().check_attachments(request, [row for row in entries if not self.has_expired(row, table.entries[row["user"]], season)])
         for row in entries:
             body = bodies[row["metadata"]["run"]] if "attachment_bytes" in row else {}
-            ticket, entry = board.tickets.get(body.get("run", "")), tables.get(request, board.all_time).entries[row["user"]]
+            ticket, entry = board.tickets.get(body.get("run", "")), table.entries[row["user"]]
             seed = ticket.response["seed"] if ticket and not board.withholds(entry, self.now) else None
             self.compare(request, row, {"user": row["user"], "seed": seed, "build": body.get("build")})
             self.seen["seed of an entry"] += bool(seed)
+
+    def has_expired(self, row: Document, entry: Entry, season: Season | None) -> bool:
+        """The entry's attachment. The server looks for old ones at least once in their lifetime."""
+        lifetime = timedelta(self.board.definition.get("expire", {}).get("attachment_days", 10_000))
+        if "attachment_bytes" not in row:
+            self.seen["attachment expired"] += (is_old := entry.at + lifetime <= self.now + timedelta(minutes=30))
+            return is_old
+        if max(entry.at, season.end if season and season.is_sealed else entry.at) + 3 * lifetime < self.now and self.step in WAITS:
+            raise MismatchError(f"the attachment of {row} hasn't expired in {season and season.query}")
+        return False
 
     def check_settings(self) -> None:
         super().check_settings()
@@ -323,7 +336,8 @@ class RunSteps(GuestSteps):
         board = self.run_board
         for run in board.check_unverified(self.now):
             # The server keeps it while such a season is on disk. A rejection prevents that an entry falls back to it.
-            if any(season.is_sealed and season.start <= run.score.at < season.end for season in board.seasons()):
+            if (any(season.is_sealed and season.start <= run.score.at < season.end for season in board.seasons())
+                    or any(run.score.at < season.end for season in board.snapshots.taken)):
                 self.lingering[run.score.body["metadata"]["run"]] = run.score.at
                 if run.id:
                     self.ask(f"POST /runs/{run.id}/verdict", {"verdict": "reject"})

@@ -362,10 +362,13 @@ class RunBoard(Board):
     def check_unverified(self, now: datetime) -> list[Run]:
         """Queues those that have moved up. Deletes those that hold no entry, and returns them."""
         superseded = []
-        for run in self.listed("unverified"):
+        for run in [run for run in self.listed("unverified", *WAITING) if run.is_ranked and not run.score.is_struck]:
             user = run.score.user
-            held = [(season, car) for season in [None, *self.seasons()] for car in {None, run.score.car}
+            held = [(season, car) for season in [None, *self.seasons(), *self.snapshots.taken] for car in {None, run.score.car}
                     if run.holds(self.entries(season, car).get(user))]
+            # A verdict that is under way can still make it the player's fallback.
+            if run.state in WAITING and (held or user in self.all_time.entries):
+                continue
             if not held:
                 superseded.append(run)
                 self.runs.remove(run)

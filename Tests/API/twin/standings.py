@@ -41,7 +41,8 @@ class Standings:
         total = sum(counted, self.adjustments.get(user, Fraction()))
         self.board.seen.update({"worst level dropped": len(counted) < len(amounts), "total adjusted": user in self.adjustments})
         if self.rule["by"] == "sum":
-            return [-len(counted), sign * total], [float(total), len(counted)]
+            self.board.seen["standings by total alone"] += (is_alone := self.rule.get("levels_first") is False)
+            return [0 if is_alone else -len(counted), sign * total], [float(total), len(counted)]
         return [-total, *(-places[rank] for rank in range(1, PLACES_MAX + 1))], [float(total), len(amounts)]
 
     def totals(self, users: set[str]) -> Totals:

@@ -1,7 +1,7 @@
 """The tickets of one leaderboard. Each belongs to a player and a level, expires, and counts once."""
 
 from dataclasses import dataclass, field
-from datetime import datetime, timedelta
+from datetime import datetime
 
 from laureld import Document
 

@@ -154,7 +154,8 @@ class Board:
 
     def settles(self, season: Season) -> bool:
         """A tournament that closes after its duration does so even without prizes."""
-        return self.has_result(season) or (season.is_sealed and not season.is_backfill and bool(self.windows[season.window].duration))
+        has_duration = season.window in self.windows and bool(self.windows[season.window].duration)
+        return self.has_result(season) or (season.is_sealed and not season.is_backfill and has_duration)
 
     def keeps_level_places(self) -> bool:
         """Whether standings or rewards depend on the levels of a closed season."""

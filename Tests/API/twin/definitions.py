@@ -34,7 +34,7 @@ BUILDS = ["1.0", "1.1", "1.2", "1.3", "1.4", "1.5"]
 
 def with_runs(seed: int, without: set[str]) -> tuple[set[str], set[str]]:
     """The features that a seed with runs has, and those that it lacks. Four consecutive seeds have all combinations."""
-    without = without | ({"levels"} if seed % 4 < 2 else set())
+    without = without | (set(LEVEL_FEATURES) if seed % 4 < 2 else set())
     if seed % 2 and "unverified" not in without:
         return {*RUN_FEATURES, "tokens", "bans"}, without | NOT_WITH_UNVERIFIED
     return {"runs", "tokens"}, without

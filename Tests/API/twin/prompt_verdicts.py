@@ -15,6 +15,7 @@ from twin.comparison import by_player, difference
 from twin.definitions import BUILDS, LEVELS, START, TIES, VALUES, challenge_rules, changeable_rules, definition, some
 from twin.entries import text
 from twin.run_steps import REPEAT_SECONDS
+from twin.runs import HIDDEN_LIMITS, LIMITS
 from twin.score_steps import UPDATE
 from twin.seasons import Season, Window
 from twin.session import MismatchError, Session
@@ -23,9 +24,8 @@ from twin.tables import Table
 NAMES = PROMPT, TARDY = "prompt", "tardy"
 USERS = ["ivy", "jon", "kim", "lou"]
 FEATURES = {"runs", "levels", "level-clears", "tournaments", "fixed-dates", "challenges"}
-# With more, a player's run may make room for a better one.
-WAITING_MAX = 7
-OWN_FIELDS = {"leaderboard", "settled_at", "next"}
+BANNED = USERS[-1]
+OWN_FIELDS = {"leaderboard", "settled_at", "next", "position"}
 
 
 def comparable(value: Any) -> Any:
@@ -118,6 +118,9 @@ class PromptVerdicts:
         if not self.plays or (play := self.plays.pop()).day in self.overrun_days:
             return
         at, user = self.now, play.start["user"]
+        # Otherwise one of them may make room for this one.
+        if sum(each.user == user for each in self.waiting) >= (HIDDEN_LIMITS if user == BANNED else LIMITS)[1]:
+            self.decide_all(lambda each: each.user == user)
         if play.day.end <= self.now:
             self.overrun_days.add(play.day)
             at = play.day.last_instant
@@ -131,7 +134,6 @@ class PromptVerdicts:
             self.decide(PROMPT, Verdict(prompt["run"], user, at, verdict))
         if tardy.get("pending"):
             self.waiting.append(Verdict(tardy["run"], user, at, verdict))
-        self.decide_all(lambda each: each.user == user and sum(other.user == user for other in self.waiting) > WAITING_MAX)
 
     def decide(self, name: str, verdict: Verdict) -> None:
         self.session.name = name
@@ -182,7 +184,7 @@ class PromptVerdicts:
             self.both(f"POST /levels/{car}/clear")
 
     def ban(self) -> None:
-        self.both(f"PUT /hidden/{USERS[-1]}")
+        self.both(f"PUT /hidden/{BANNED}")
 
     # Comparison
 

@@ -24,7 +24,8 @@ DECIDED_MAX, RETENTION = 50, timedelta(days=7)
 @dataclass(eq=False)
 class Run:
     score: Score
-    late_windows: set[str]
+    late_windows: dict[str, Season]
+    """The seasons that it missed, by the time that its device gave."""
     ticket: Ticket | None
     is_ranked: bool
     former_values: dict[str, str]
@@ -190,7 +191,7 @@ class RunBoard(Board):
             self.seen["run changed nothing"] += 1
             return forecast
         waits = "operator" in score.body or any(self.best_rank(score, *ranking) <= self.depth(*ranking) for ranking in changed)
-        run = Run(score, {season.window for season in seasons if seasons[season]}, ticket, is_ranked=not waits,
+        run = Run(score, {season.window: season for season in seasons if seasons[season]}, ticket, is_ranked=not waits,
                   former_values=dict(self.values[score.user]), outcome=ranks_of(forecast))
         if waits:
             self.make_room(run, now)
@@ -265,7 +266,8 @@ class RunBoard(Board):
     def accept(self, run: Run, now: datetime) -> bool:
         """As of its arrival, so bounds, builds and levels aren't checked again."""
         score, user = run.score, run.score.user
-        seasons = {season: season.is_sealed or season.window in run.late_windows for season in self.seasons_at(score.at)}
+        named = {season.window: season for season in self.seasons_at(score.at)} | run.late_windows
+        seasons = {named[name]: named[name].is_sealed or name in run.late_windows for name in self.windows if name in named}
         try:
             if "if" in score.body:
                 self.require(score.body["if"], user, seasons)

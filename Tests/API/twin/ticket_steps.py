@@ -4,6 +4,7 @@ from datetime import timedelta
 
 from laureld import Document
 
+from twin.anonymity_steps import AnonymitySteps
 from twin.contest_steps import ContestSteps
 from twin.definitions import BUILDS, some
 from twin.entries import text
@@ -13,7 +14,7 @@ from twin.tickets import Ticket
 HOUR = timedelta(hours=1)
 
 
-class TicketSteps(RunSteps, ContestSteps):
+class TicketSteps(AnonymitySteps, RunSteps, ContestSteps):
     kept: Ticket | None = None
     """For `finish_kept_run`."""
 
@@ -52,8 +53,10 @@ class TicketSteps(RunSteps, ContestSteps):
         table, query = (season.table, season.query) if season else (self.board.all_time, {})
         if users := [row["user"] for row in self.check("GET /top", dict, **query)["entries"] if "attachment_bytes" in row]:
             user, key = self.playing.choice(users), self.playing.choice([None, *[self.credential(self.user)] * 3])
-            self.check(f"GET /entries/{user}/attachment", lambda: self.board.recording(
-                table.entries[user], self.now, by_other=bool(key) and user != self.user), key=key, **query)
+            viewer = self.user if key else None
+            expected = self.board.recording(table.entries[user], self.now, by_other=viewer not in (None, user))
+            if not self.conceals(user, viewer):
+                self.check(f"GET /entries/{user}/attachment", lambda: expected, key=key, **query)
 
     # Reopening
 

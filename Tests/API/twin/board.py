@@ -168,6 +168,9 @@ class Board:
                 or any(user in claims for season in self.seasons() for claims in season.all_claims)
                 or bool(self.tournament and self.tournament.seat(user, now)))
 
+    def has_undecided_entries(self) -> bool:
+        return False
+
     def withholds(self, _entry: Entry, _now: datetime) -> bool:
         return False
 

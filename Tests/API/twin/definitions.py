@@ -21,6 +21,8 @@ WINNER_FEATURES = ["winners", "clan-rewards", "main-rankings"]
 MANAGING_FEATURES = ["corrections", "declared-levels", "championships", "adjustments"]
 # Likewise, and they need runs.
 TICKET_FEATURES = ["reopening", "builds-at-start", "challenges", "prompt-verdicts"]
+# A partial restore gives a place to a player whose erasure had let their season close.
+NOT_WITH_RUNS = {"rollbacks"}
 # With these, every run waits for its verdict.
 NOT_WITH_UNVERIFIED = {"groups", "tournaments"}
 # Ten minutes after the hour, some days before Europe's summer time.
@@ -34,7 +36,7 @@ BUILDS = ["1.0", "1.1", "1.2", "1.3", "1.4", "1.5"]
 
 def with_runs(seed: int, without: set[str]) -> tuple[set[str], set[str]]:
     """The features that a seed with runs has, and those that it lacks. Four consecutive seeds have all combinations."""
-    without = without | (set(LEVEL_FEATURES) if seed % 4 < 2 else set())
+    without = without | NOT_WITH_RUNS | (set(LEVEL_FEATURES) if seed % 4 < 2 else set())
     if seed % 2 and "unverified" not in without:
         return {*RUN_FEATURES, "tokens", "bans"}, without | NOT_WITH_UNVERIFIED
     return {"runs", "tokens"}, without

@@ -72,7 +72,11 @@ class InboxSteps(FriendSteps):
             raise MismatchError(f"{request} has news of other rankings: {lines}")
         self.check_items(request, items, news, viewer)
         self.compare_sets(request, page["rewards"], self.claimable(user), "window", "season", "value", "standings", "ranking")
+        self.check_verdicts(request, page["runs"], user)
         inbox.unsent[user] = page["receipt"], marks
+
+    def check_verdicts(self, request: str, found: list[Document], _user: str) -> None:
+        self.compare(request, {"runs": found}, {"runs": []})
 
     def check_news(self, request: str, found: list[Document], ranking: Ranking, user: str, viewer: str | None) -> tuple[Mark, list[News]]:
         """`found` are the elements of all items' `rankings` that name this one."""

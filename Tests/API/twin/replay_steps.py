@@ -46,6 +46,15 @@ class ReplaySteps(ScoreSteps):
         if has_gaps:
             self.check_events()
         replay.id = self.check("POST /replays", dict, replay.body)["id"]
+        if replay.awaits_verdicts:
+            self.catch_up("feed", "replays")
+            self.wait_for(f"GET /replays/{replay.id}", {"state": "failed"}, {})
+            self.seen["replay refused for unverified entries"] += 1
+            self.drop_replay()
+            return
+        if "unverified" in self.features and "columns" in replay.body:
+            # Otherwise it could begin after the next run.
+            self.wait_for_replay(replay)
         if has_gaps:
             is_complete = self.wait_for_replay(replay)["complete"]
             if is_complete or not self.board.has_cars:
@@ -61,7 +70,8 @@ class ReplaySteps(ScoreSteps):
 
         def problem() -> str | None:
             found.update(self.check(request, dict))
-            if found.get("problem") and "has ended, and keeps its rules" not in found["problem"]:
+            reasons = ["has ended, and keeps its rules", *["while entries are unverified"] * replay.awaits_verdicts]
+            if found.get("problem") and not any(reason in found["problem"] for reason in reasons):
                 raise MismatchError(f"{self.target(request)} has the problem {found['problem']!r}")
             return None if found["state"] == ("adopted" if replay.is_adopted else "ready") else f"the replay stays {found['state']}"
 
@@ -76,7 +86,7 @@ class ReplaySteps(ScoreSteps):
         board, action = self.board, replay.action
         preview = self.wait_for_replay(replay).get("comparison")
         if replay.must_wait(self.now):
-            if replay.changes_order:
+            if replay.changes_order or replay.awaits_verdicts:
                 self.check(f"POST /replays/{replay.id}/{action}", lambda: {"code": "replay_failed"})
                 self.seen["replay waited for a closing"] += 1
             return

@@ -40,8 +40,14 @@ class Replay:
     def changes_order(self) -> bool:
         return self.other.get("tie", self.board.definition["tie"]) != self.board.definition["tie"] or "until" in self.body
 
+    @property
+    def awaits_verdicts(self) -> bool:
+        return "columns" in self.body and self.board.has_undecided_entries()
+
     def must_wait(self, now: datetime) -> bool:
-        """Whether it may change the rules of a season that has ended, and will have a result."""
+        """Also if it may change the rules of a season that has ended, and will have a result."""
+        if self.awaits_verdicts:
+            return True
         changes_rules = "closed_results" not in self.body and self.body.keys() - {"without_users"}
         return bool(changes_rules) and any(map(self.board.has_prizes, self.board.waiting_seasons(now)))
 

@@ -18,7 +18,7 @@ from twin.seasons import MOMENT, Season
 from twin.session import MismatchError, outcome
 from twin.tickets import Ticket
 
-REPEAT_SECONDS = 15
+REPEAT_SECONDS = 30
 WAITS = {"wait", "wait_for_evening", "wait_for_morning"}
 
 

@@ -9,6 +9,7 @@ from laureld import Document
 
 from twin.board import LATE, Board, in_season
 from twin.entries import Entries, Entry, RefusedError, Score, badness, rounded, text, written
+from twin.levels import Clear
 from twin.seasons import Season
 from twin.tables import Table
 from twin.tickets import Ticket
@@ -41,10 +42,15 @@ class Run:
     """The server has worded it."""
     expires_at: datetime | None = None
     decided_at: datetime | None = None
+    shown_verdict: datetime | None = None
+    read_verdict: datetime | None = None
+    """`decided_at` when its player last got their inbox, and the same for their last receipt."""
     is_decided_by_moderator: bool = False
     has_recording: bool = True
     clears: list[object] = field(default_factory=list)
     """What has taken its level's entries out since it arrived."""
+    kept_by: Clear | None = None
+    """The last clear that took an entry of it, which an undo brings back."""
 
     def holds(self, entry: Entry | None) -> bool:
         return bool(entry and entry.metadata == self.score.body["metadata"])
@@ -337,6 +343,9 @@ class RunBoard(Board):
 
     def withdraw(self, run: Run, now: datetime) -> None:
         run.score.is_withdrawn = True
+        if clear := self.undoable_clear(run):
+            # The clear has kept only the entries, so the player's other scores may stay out too.
+            clear.is_vague |= any(score.user == run.score.user and not score.is_withdrawn for score in clear.scores[self.all_time])
         self.recompute(run.score, now)
 
     def remove(self, user: str) -> None:
@@ -344,9 +353,15 @@ class RunBoard(Board):
         self.runs[:] = [run for run in self.runs if run.score.user != user]
 
     def clear_level(self, car: str, now: datetime) -> None:
+        held = [run for run in self.runs for table in self.open_tables() if run.holds(table.runs[car].get(run.score.user))]
         super().clear_level(car, now)
         for run in [run for run in self.runs if run.score.car == car]:
-            run.clears.append(self.levels.undoable[car])
+            run.clears.append(clear := self.levels.undoable[car])
+            run.kept_by = clear if run in held else None
+
+    def undoable_clear(self, run: Run) -> Clear | None:
+        clear = self.levels.undoable.get(run.score.car or "")
+        return clear if clear and clear is run.kept_by and run.score in clear.scores[self.all_time] else None
 
     def remove_from_level(self, user: str, car: str, now: datetime) -> None:
         super().remove_from_level(user, car, now)
@@ -369,7 +384,7 @@ class RunBoard(Board):
             held = [(season, car) for season in [None, *self.seasons(), *self.snapshots.taken] for car in {None, run.score.car}
                     if run.holds(self.entries(season, car).get(user))]
             # A verdict that is under way can still make it the player's fallback.
-            if run.state in WAITING and (held or user in self.all_time.entries):
+            if (run.state in WAITING and (held or user in self.all_time.entries)) or (not held and self.undoable_clear(run)):
                 continue
             if not held:
                 superseded.append(run)
@@ -391,13 +406,16 @@ class RunBoard(Board):
                 self.finish(run, "expired", None, now)
 
     def postpones(self, season: Season, now: datetime) -> bool:
-        runs, banned = [run for run in self.listed(*WAITING) if run.counts_in(season)], self.moderation.banned | self.moderation.by_hand
+        runs, banned = [run for run in self.listed(*WAITING) if run.counts_in(season)], self.moderation.disqualified(0)
         if season.is_backfill or all(run.clears or run.score.user in banned for run in runs):
             self.seen["void run held no season"] += bool(runs) and not season.is_backfill
             return False
         self.seen["season waited for a run"] += not season.overtime
         season.overtime = season.overtime or now + timedelta(seconds=self.rules(season)["runs"]["verify"]["wait_seconds"])
         return now < season.overtime
+
+    def has_undecided_entries(self) -> bool:
+        return any(run.is_ranked for run in self.listed("unverified", *WAITING))
 
     def lacks_verdict(self, entry: Entry) -> bool:
         return any(run.holds(entry) for run in self.listed("unverified", *WAITING))

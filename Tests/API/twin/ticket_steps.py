@@ -1,20 +1,22 @@
-"""Steps in which a run outlasts something: its day, its build, or its first verdict."""
+"""Steps in which a run outlasts something: its day, its build, or its first verdict. And the inbox's news of verdicts."""
 
 from datetime import timedelta
 
 from laureld import Document
 
-from twin.anonymity_steps import AnonymitySteps
 from twin.contest_steps import ContestSteps
 from twin.definitions import BUILDS, some
 from twin.entries import text
+from twin.inbox_steps import InboxSteps
 from twin.run_steps import RunSteps
+from twin.runs import FINAL
+from twin.session import MismatchError
 from twin.tickets import Ticket
 
 HOUR = timedelta(hours=1)
 
 
-class TicketSteps(AnonymitySteps, RunSteps, ContestSteps):
+class TicketSteps(InboxSteps, RunSteps, ContestSteps):
     kept: Ticket | None = None
     """For `finish_kept_run`."""
 
@@ -57,6 +59,26 @@ class TicketSteps(AnonymitySteps, RunSteps, ContestSteps):
             expected = self.board.recording(table.entries[user], self.now, by_other=viewer not in (None, user))
             if not self.conceals(user, viewer):
                 self.check(f"GET /entries/{user}/attachment", lambda: expected, key=key, **query)
+
+    # The inbox
+
+    def check_verdicts(self, request: str, found: list[Document], user: str) -> None:
+        if "runs" not in self.features:
+            super().check_verdicts(request, found, user)
+            return
+        # One without its recording has only made room for a better run.
+        runs = [run for run in self.run_board.listed(*FINAL, user=user) if run.has_recording]
+        for run in runs:
+            run.shown_verdict = run.decided_at
+        if problem := self.run_difference(found, unread := [run for run in runs if run.read_verdict != run.decided_at]):
+            raise MismatchError(f"{request} runs{problem}")
+        self.seen.update({"verdict in the inbox": len(unread), "verdict already read": len(runs) - len(unread)})
+
+    def send_receipt(self, user: str, viewer: str | None) -> bool:
+        if (is_sent := super().send_receipt(user, viewer)) and "runs" in self.features:
+            for run in self.run_board.listed(user=user):
+                run.read_verdict = run.shown_verdict
+        return is_sent
 
     # Reopening
 

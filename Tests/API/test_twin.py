@@ -8,8 +8,9 @@ from described.description import OPERATIONS
 from sweep.admin_routes import API as ADMIN_API
 from twin import admin_routes
 from twin.batch import INTERRUPTIONS, Batch
-from twin.definitions import EXTRA_FEATURES, FIRST_LEVEL_SEED, FIRST_RUN_SEED, MANAGING_FEATURES, WINNER_FEATURES
+from twin.definitions import EXTRA_FEATURES, FIRST_LEVEL_SEED, FIRST_RUN_SEED, MANAGING_FEATURES, TICKET_FEATURES, WINNER_FEATURES
 from twin.events import Journal
+from twin.prompt_verdicts import PromptVerdicts
 from twin.reviews import Moderation
 from twin.rewards import Payout
 from twin.runs import RunBoard
@@ -62,7 +63,7 @@ OUTCOMES = [
 LEVEL_SEEDS = range(FIRST_LEVEL_SEED, FIRST_LEVEL_SEED + 6)
 RUN_SEEDS = range(FIRST_RUN_SEED, FIRST_RUN_SEED + 8)
 # Without these, a seed has the history for which it was chosen.
-LATER_FEATURES = {*EXTRA_FEATURES, *WINNER_FEATURES, *MANAGING_FEATURES}
+LATER_FEATURES = {*EXTRA_FEATURES, *WINNER_FEATURES, *MANAGING_FEATURES, *TICKET_FEATURES}
 
 # Routes of docs/openapi.yaml, other than GET, that the twin needn't call.
 WITHOUT_STEP = {
@@ -123,6 +124,13 @@ class Twin(unittest.TestCase):
     def test_canary_a_twin_that_enters_every_run_differs(self) -> None:
         with mock.patch.object(RunBoard, "depth", return_value=0), self.assertRaisesRegex(AssertionError, r"\.pending is True"):
             self.play(Batch([RUN_SEEDS[1]], 30, {*INTERRUPTIONS, *LATER_FEATURES}))
+
+    def test_canary_late_verdicts_must_have_the_effect_of_prompt_ones(self) -> None:
+        def forget(comparison: PromptVerdicts) -> None:
+            comparison.waiting.clear()
+
+        with mock.patch.object(PromptVerdicts, "decide_one", forget), self.assertRaisesRegex(AssertionError, "the time of the verdicts"):
+            self.play(Batch([RUN_SEEDS[0]], 1, set(INTERRUPTIONS)))
 
     def test_canary_a_twin_with_other_winners_differs(self) -> None:
         with mock.patch.object(Winners, "rows", return_value=[]), self.assertRaisesRegex(AssertionError, r"/winners\S* \.displaced has"):

@@ -296,7 +296,7 @@ class History(SocialSteps, ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps
             self.send_queue_after_clear()
         if "prompt-verdicts" in self.features:
             self.step = "prompt verdicts"
-            PromptVerdicts(self, Random(f"verdicts {self.seed}")).play(40)
+            PromptVerdicts(self, Random(f"verdicts {self.seed}")).play(60)
         self.step = "recreate"
         self.create_board("race")
         self.check("POST /clock", dict, to=text(self.now))

@@ -56,6 +56,7 @@ class PromptVerdicts:
     now: datetime = START
     plays: list[Play] = field(default_factory=list)
     waiting: list[Verdict] = field(default_factory=list)
+    cars: list[str] = field(default_factory=lambda: list(LEVELS))
     overrun_days: set[Season] = field(default_factory=set)
 
     def play(self, count: int) -> None:
@@ -75,6 +76,9 @@ class PromptVerdicts:
         made = self.made = definition(self.chance, PROMPT, self.chance.choice(TIES), FEATURES)
         made |= challenge_rules(self.chance, made, FEATURES)
         made["runs"]["verify"] = {"by": "server", "top": "all", "wait_seconds": 30 * 86_400}
+        if made["runs"]["seed"] == "season" and self.chance.random() < 0.4:
+            made["runs"] |= {"required": True, "dimension": "car"}
+            self.cars = []
         # A waiting run takes a place in a limited field, and keeps its player out of the next league.
         for name in ("capacity", "leagues"):
             made.get("tournament", {}).pop(name, None)
@@ -84,7 +88,7 @@ class PromptVerdicts:
             self.session.check("POST /v1/leaderboards", dict, made | {"id": name})
         self.move_clocks(0)
         for user in USERS[1:]:
-            self.both(f"PUT /memberships/{user}?by=clan&group={self.chance.choice(VALUES['clan'])}")
+            self.change(f"PUT /memberships/{user}?by=clan&group={self.chance.choice(VALUES['clan'])}")
 
     def ask(self, name: str, request: str, body: Document | None = None, key: str | None = None) -> Document:
         self.session.name = name
@@ -93,6 +97,10 @@ class PromptVerdicts:
 
     def both(self, request: str, body: Document | None = None) -> list[Document]:
         return self.agreeing(request, [self.ask(name, request, body) for name in NAMES])
+
+    def change(self, request: str, body: Document | None = None) -> None:
+        """It must succeed."""
+        self.session.compare(request, self.both(request, body)[0], {}, body)
 
     def agreeing(self, request: str, responses: list[Document]) -> list[Document]:
         if len({response.get("code") for response in responses}) > 1:
@@ -103,11 +111,17 @@ class PromptVerdicts:
 
     def start_run(self) -> None:
         chance = self.chance
-        body = {"user": chance.choice(USERS), "dimensions": {"car": chance.choice(LEVELS)}, "build": chance.choice(BUILDS)}
+        body: Document = {"user": chance.choice(USERS), "dimensions": {"car": chance.choice(LEVELS)}, "build": chance.choice(BUILDS)}
+        day = self.windows[0].at(self.now)
+        if "dimension" in self.made["runs"]:
+            del body["dimensions"]
+            self.cars += [day.id] * (day.id not in self.cars)
+        if self.made.get("tournament", {}).get("join_required"):
+            self.both(f"PUT /tournament/players/{body['user']}")
         if "code" not in (responses := self.both("POST /runs", body))[0]:
-            self.plays.append(Play(body, self.windows[0].at(self.now), [response["ticket"] for response in responses]))
+            self.plays.append(Play(body, day, [response["ticket"] for response in responses]))
         if "attempt" in self.made["runs"]:
-            self.both("POST /clock", {"seconds": REPEAT_SECONDS})
+            self.change(f"POST /clock?seconds={REPEAT_SECONDS}")
 
     def play_run(self) -> None:
         self.start_run()
@@ -129,10 +143,14 @@ class PromptVerdicts:
         key = self.chance.choice([None, self.session.credential(user)])
         prompt, tardy = self.agreeing(UPDATE, [self.ask(name, UPDATE, score | {"leaderboard": name, "run": ticket}, key)
                                                for name, ticket in zip(NAMES, play.tickets)])
+        if "code" not in tardy and "dimension" in self.made["runs"]:
+            self.session.compare(UPDATE, tardy, {"levels": [{"value": play.day.id}]}, score)
+            self.session.seen["season as a level"] += 1
         verdict = {"verdict": "accept" if self.chance.random() < 0.8 else "reject"}
         if prompt.get("pending"):
             self.decide(PROMPT, Verdict(prompt["run"], user, at, verdict))
         if tardy.get("pending"):
+            self.session.seen["verdict put off"] += 1
             self.waiting.append(Verdict(tardy["run"], user, at, verdict))
 
     def decide(self, name: str, verdict: Verdict) -> None:
@@ -157,40 +175,49 @@ class PromptVerdicts:
 
     def move_clocks(self, hours: int) -> None:
         self.now += timedelta(hours=hours)
-        self.both("POST /clock", {"to": text(self.now)})
+        self.change(f"POST /clock?to={text(self.now)}")
 
     def wait(self) -> None:
         until_evening = (self.windows[0].at(self.now).end - self.now) // timedelta(hours=1) or 1
-        self.move_clocks(self.chance.choice([1, 2, 5, 24, 50, until_evening, until_evening]))
+        if self.chance.random() < 0.6:
+            self.move_clocks(self.chance.choice([1, 5, 24, 24, 50]))
+            return
+        self.move_clocks(until_evening)
+        self.start_run()
+        self.move_clocks(self.chance.choice([1, 1, 4]))
+        self.finish_run()
 
     def set_level(self) -> None:
-        self.both(f"PUT /levels/{self.chance.choice(LEVELS)}", some(self.chance, 0.3, min=2, max=3, retired=True))
+        self.change(f"PUT /levels/{self.chance.choice(self.cars or LEVELS)}", some(self.chance, 0.3, min=2, max=3, retired=True))
 
     def change_rules(self) -> None:
-        self.both("PATCH", changeable_rules(self.chance, self.made, FEATURES) | {"only_declared_levels": self.chance.random() < 0.2})
+        self.change("PATCH", changeable_rules(self.chance, self.made, FEATURES) | {"only_declared_levels": self.chance.random() < 0.1})
 
     def change_clan(self) -> None:
         """The verdicts follow, since an entry gets the clan of its first accepted run, and after the season's end no later one."""
         user = self.chance.choice(USERS)
-        self.both(f"PUT /memberships/{user}?by=clan&group={self.chance.choice(VALUES['clan'])}")
+        self.change(f"PUT /memberships/{user}?by=clan&group={self.chance.choice(VALUES['clan'])}")
         self.decide_all(lambda verdict: verdict.user == user)
 
     def clear_level(self) -> None:
         """A clear reaches the seasons that are open, so none may be waiting. A level exists once a run was accepted."""
-        car = self.chance.choice(LEVELS)
+        car = self.chance.choice(self.cars or LEVELS)
         self.decide_all(self.is_of_ended_season)
         if self.ask(TARDY, f"GET /top?ranking=car:{car}")["entries"]:
             self.compare_seasons()
             self.both(f"POST /levels/{car}/clear")
 
     def ban(self) -> None:
-        self.both(f"PUT /hidden/{BANNED}")
+        self.change(f"PUT /hidden/{BANNED}")
 
     # Comparison
 
     def compare(self, request: str, part: Callable[[Document], object] = comparable) -> None:
         def problem() -> str | None:
-            prompt, tardy = (part(self.ask(name, request)) for name in NAMES)
+            responses = self.agreeing(request, [self.ask(name, request) for name in NAMES])
+            if "code" in responses[0] and "standings" not in request:
+                raise MismatchError(f"{request} fails: {responses[0]}")
+            prompt, tardy = map(part, responses)
             found = difference(tardy, prompt) or difference(prompt, tardy)
             return found and f"{request} depends on the time of the verdicts: {found}\n  prompt: {prompt}\n  tardy:  {tardy}"
 
@@ -208,6 +235,6 @@ class PromptVerdicts:
         for query in ["limit=10", *seasons]:
             self.compare(f"GET /groups?by=clan&{query}")
             self.compare(f"GET /top?ranking=standings&{query}", lambda page: page.get("entries"))
-            for ranking in ["scores", *(f"car:{car}" for car in LEVELS)]:
+            for ranking in ["scores", *(f"car:{car}" for car in self.cars)]:
                 self.compare(f"GET /top?ranking={ranking}&metadata=true&{query}")
         self.session.seen["season compared with prompt verdicts"] += len(seasons)

@@ -370,5 +370,5 @@ def conclude(board: Board, season: Season, now: datetime) -> None:
     path = f"/v1/leaderboards/{board.definition['id']}/winners?window={season.window}&season={season.id}"
     board.journal.add("result.settled", **season.query, settled_by=season.settled_by or "closing", players=own.player_count(),
                       ranking=name, first=first, winners_path=path, **listed)
-    board.is_announcing |= board.has_cars
+    board.is_announcing |= board.has_cars or bool(board.definition["groups"])
     board.seen[f"result of {str(name).partition(':')[0]}"] += 1

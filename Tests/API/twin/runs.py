@@ -272,7 +272,7 @@ class RunBoard(Board):
     def accept(self, run: Run, now: datetime) -> bool:
         """As of its arrival, so bounds, builds and levels aren't checked again."""
         score, user = run.score, run.score.user
-        named = {season.window: season for season in self.seasons_at(score.at)} | run.late_windows
+        named = {season.window: season for season in self.seasons_at(score.at) if not self.has_expired(season)} | run.late_windows
         seasons = {named[name]: named[name].is_sealed or name in run.late_windows for name in self.windows if name in named}
         try:
             if "if" in score.body:

@@ -48,6 +48,10 @@ OUTCOMES = [
     "run_required", "run_invalid", "run_expired", "run_used", "run_not_found", "run_decided", "run changed nothing", "evidence read",
     "run waited", "run accepted", "run rejected", "run expired", "season waited for a run",
     "run unverified", "run superseded", "run moved up", "ranked run rejected", "run interrupted", "verdict interrupted",
+    "run reopened", "run reopened too late", "void run held no season", "ticket for a refused build", "start refused: build_refused",
+    "attempt used at the start", "start repeated", "seed of an entry", "attachment expired", "standings by total alone",
+    "verdict in the inbox", "verdict already read", "season compared with prompt verdicts", "verdict after the season's end",
+    "season as a level",
     "winners running", "winners wait for late_scores", "winners wait for reviews", "winners wait for confirmation", "winners settled",
     "winners paged", "winner in standings", "winner in clans", "winner in clans.country", "winner in scores", "winner in cohort",
     "winner in car", "several prizes claimed", "rest of the prizes claimed", "missing_field", "clan reward.claimed",
@@ -61,7 +65,8 @@ OUTCOMES = [
     "queue older than a clear"]
 
 LEVEL_SEEDS = range(FIRST_LEVEL_SEED, FIRST_LEVEL_SEED + 6)
-RUN_SEEDS = range(FIRST_RUN_SEED, FIRST_RUN_SEED + 8)
+# The last one uses an attempt when a run starts.
+RUN_SEEDS = [*range(FIRST_RUN_SEED, FIRST_RUN_SEED + 8), FIRST_RUN_SEED + 12]
 # Without these, a seed has the history for which it was chosen.
 LATER_FEATURES = {*EXTRA_FEATURES, *WINNER_FEATURES, *MANAGING_FEATURES, *TICKET_FEATURES}
 

@@ -174,6 +174,7 @@ class History(SocialSteps, ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps
                 self.announce_leaders(former)
             is_sample = (kind in ROUTINE or len(self.log) == length) and not toggled and not self.is_thorough
             if kind in ERASURES or (kind in ("free_place", "replay", "retry_exchange") and len(self.log) > length):
+                self.check_runs()
                 self.check_erased_places()
             self.check_settled()
             self.check_rankings(is_sample=is_sample)

@@ -287,7 +287,9 @@ class RunSteps(GuestSteps):
         if "attachment_bytes" not in row:
             self.seen["attachment expired"] += (is_old := entry.at + lifetime <= self.now + timedelta(minutes=30))
             return is_old
-        if max(entry.at, season.end if season and season.is_sealed else entry.at) + 3 * lifetime < self.now and self.step in WAITS:
+        verdicts = [run.decided_at for run in self.run_board.runs if run.decided_at and run.holds(entry)]
+        since = max([entry.at, *verdicts, season.end if season and season.is_sealed else entry.at])
+        if since + 3 * lifetime < self.now and self.step in WAITS:
             raise MismatchError(f"the attachment of {row} hasn't expired in {season and season.query}")
         return False
 
@@ -299,6 +301,10 @@ class RunSteps(GuestSteps):
                 self.wait_for_runs(state)
 
     def check_settled(self) -> None:
+        self.check_runs()
+        super().check_settled()
+
+    def check_runs(self) -> None:
         """The server queues runs and closes their seasons a moment after the step, and the next step must not come first."""
         if "runs" in self.features and (board := self.run_board).verification:
             self.delete_old_runs()
@@ -314,7 +320,6 @@ class RunSteps(GuestSteps):
                 self.wait_for_runs("unverified")
             self.wait_for_runs()
             self.release_levels()
-        super().check_settled()
 
     def release_levels(self) -> None:
         for payout in [each for season in self.board.seasons() if season.unannounced for each in payouts(self.board, season, self.now)]:

@@ -126,7 +126,7 @@ class RunBoard(Board):
     def withholds(self, entry: Entry, now: datetime) -> bool:
         """Its recording and its seed."""
         season = self.played_season(entry.at) if self.definition["runs"].get("recordings") == "after_season" else None
-        return bool(season and not (season.is_sealed or self.windows["day"].is_over(season, now)))
+        return bool(season and not season.is_sealed and now < season.end + self.windows["day"].grace)
 
     # Start
 
@@ -135,7 +135,7 @@ class RunBoard(Board):
         self.check_declared(car)
         if build in self.definition["builds"]["refused"]:
             raise RefusedError("build_refused")
-        if (season := self.played_season(now)) and day.is_over(season, now):
+        if (season := self.played_season(now)) and season.is_sealed:
             raise RefusedError("unknown_season")
         if car in self.levels.retired():
             raise RefusedError("level_retired")

@@ -168,6 +168,17 @@ class Waiting(RunTest):
         self.node.catch_up("due_work")
         self.assertEqual(self.state(**LAST_WEEK), "settled")
 
+    def test_a_season_waits_for_a_player_under_review_until_they_are_banned(self):
+        self.begin(windows=WEEKS, runs=VERIFY)
+        self.do("PUT /rules", {"rules": [{"rule": "beyond", "score": 100, "then": "hide"}]})
+        self.play(eve=200)
+        self.finish("eve", 300)
+        self.clock(MONDAY)
+        self.assertEqual(self.state(**LAST_WEEK), "ended")
+        self.do("PUT /hidden/eve")
+        self.node.catch_up("due_work")
+        self.assertEqual(self.state(**LAST_WEEK), "settled")
+
     def test_a_rejected_run_holds_no_seat(self):
         self.begin(windows=WEEKS, runs=VERIFY, tournament={"capacity": 1, "attempts": 2})
         cheat = self.finish("eve", 999)

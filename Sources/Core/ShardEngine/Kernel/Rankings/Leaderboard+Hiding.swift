@@ -36,9 +36,10 @@ extension Leaderboard {
     private func replaceMarks(_ old: UInt8, with new: UInt8, of member: UInt32) -> Bool {
         guard new != old else { return false }
         members.setMark(new, of: member)
+        // Also if only the reason changes, since a season waits for a held player's run and not for a banned one's.
+        recheck()
         guard (old == 0) != (new == 0) else { return true }
         allTime.setHidden(new != 0, member)
-        recheck()
         for slot in slots(withEntryOf: member, includingClosed: true) { slot.board?.setHidden(new != 0, member) }
         return true
     }

@@ -8,7 +8,7 @@ from laureld import PROGRAMS
 from restartable import BoardTest
 from waiting import PATIENCE
 
-DAY, WEEK = {"name": "day", "every": "day"}, {"name": "week", "every": "week"}
+DAY, WEEK = {"name": "day", "every": "day", "grace": 60}, {"name": "week", "every": "week", "grace": 60}
 
 
 class DefinitionsFile(BoardTest):

@@ -19,11 +19,14 @@ extension PlayerPage {
     private static let prizeSeasonCountMax = 4
 
     /// Those of the latest closed seasons, on the first leaderboards with rewards.
-    static func prizes(_ context: RequestContext, of user: [UInt8], among standings: [Standing]) async throws -> [Prize]
-    {
+    static func prizes(
+        _ context: RequestContext, of user: [UInt8], among standings: [Standing], on listed: [LeaderboardDescription]
+    ) async throws -> [Prize] {
         guard context.service.clusterSupports(revision: 4), !context.service.hasOlderRegions else { return [] }
         var seen: Set<LeaderboardKey> = []
-        let boards = standings.map(\.board).filter {
+        // Without all-time, last season's winner may have no rank now.
+        let unranked = listed.filter { $0.definition.contest.rankingsOff.contains(.allTime) }
+        let boards = (standings.map(\.board) + unranked).filter {
             !$0.definition.contest.rewards.isEmpty && seen.insert($0.key).inserted
         }
         let found: [[Prize]] = try await Array(boards.prefix(prizeBoardCountMax)).concurrentMap { board in

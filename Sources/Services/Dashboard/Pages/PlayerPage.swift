@@ -97,7 +97,7 @@ struct PlayerPage: DashboardPage {
             state: context.state, name: name, events: events, boards: boards, isPartial: isPartial,
             standings: standings, trackStandings: tracks, isBanned: isBanned, hiddenOn: hiddenOn,
             scoreList: scoreList, linkedIDs: linkedIDs, devices: devices, block: block, guests: guests, social: social,
-            runs: runs, prizes: try await prizes(context, of: bytes, among: standings))
+            runs: runs, prizes: try await prizes(context, of: bytes, among: standings, on: boards.items + recent))
     }
 
     func render() -> HTML {

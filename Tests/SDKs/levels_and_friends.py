@@ -239,8 +239,8 @@ class Friends(Stage):
         self.driver.hear({"event": "reconnecting", "error": "unknown_circle"})
 
     def test_the_inbox_has_verdicts(self) -> None:
-        self.start_rally({"runs": {"verify": {"by": "moderator"}}})
-        self.typed("submit", user=self.me, score="70", gives={"pending": True})
+        self.start_rally({"dimensions": RALLY["dimensions"], "runs": {"verify": {"by": "moderator"}}})
+        self.typed("submit", user=self.me, score="70", dimensions={"track": "alps"}, gives={"pending": True})
         (run,) = self.ask("GET", f"{BOARD}/runs")["runs"]
         self.ask("POST", f"{BOARD}/runs/{run['id']}/verdict", {"verdict": "reject", "reason": "Spliced"})
         inbox = self.typed("inbox", gives={"runs": [{"id": run["id"], "leaderboard": "race", "scores": [70], "reason": "Spliced"}]})

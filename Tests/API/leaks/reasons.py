@@ -63,7 +63,7 @@ JOBS = {
     "score erasure|erasure recovery|audit redaction": "eraseUser with track", "score review": "decideReview", "re-ranking": "adoptReplay",
     "distribution sampling|billing|history (backpressure|trimming|repair)": "a day of play", "mail delivery": "admin inviteMember",
     "transaction recovery": "submitAtomically with key", "purging": "admin purgeProject", "record trimming": "admin revokeKey",
-    "subscription maintenance": "admin changeSubscription", "held result mail": "confirmResult",
+    "subscription maintenance": "admin changeSubscription", "held result mail": "confirmResult", "rejected run mail": "decideRun",
 }
 OPERATOR_JOBS = {
     "name resolution", "reloading the regions file", "reading operator orders", "the demo", "history polling", "comparing settings",

@@ -71,6 +71,8 @@ class WinnerSteps(Checks):
         token = device.token if (device := self.accounts.device(user)) else None
         request = self.target(f"POST /winners/{user}/claim", **winners.season.query)
         expected, response = outcome(lambda: winners.claim(user, key)), self.ask(request, once=key, key=token)
+        if "prizes" in expected:
+            expected["prizes"] = by_section(expected["prizes"])
         self.compare(request, response | {"prizes": by_section(response.get("prizes", []))}, expected)
 
     def read_by_name(self) -> None:

@@ -25,7 +25,7 @@ struct AdjustmentSample: StateSample {
         for (id, user) in zip(UInt64(1)..., TestProject.players) {
             let bonus = Adjustment(id: id, user: user, points: 1500, reason: "Pole", at: project.now)
             try project.change(project.board) {
-                _ = try $0.adjustments.add(
+                _ = try $0.adjust(
                     bonus, isDated: false, isForced: false, requestKey: nil, to: project.board, into: &$1)
             }
         }

@@ -66,7 +66,7 @@ package struct AdjustmentRequest: LeaderboardChange, FieldCoded {
     }
 
     package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> Answer {
-        let (added, isChange) = try shard.adjustments.add(
+        let (added, isChange) = try shard.adjust(
             adjustment, isDated: isDated, isForced: isForced, requestKey: requestKey, to: key, into: &record)
         return Answer(adjustment: added, isChange: isChange)
     }

@@ -10,11 +10,10 @@ package struct Adjustments {
     /// - Parameters:
     ///   - new: its time is ignored unless it `isDated`
     ///   - requestKey: replaces its ID, so that a retry finds it
-    package func add(
-        _ new: Adjustment, isDated: Bool, isForced: Bool, requestKey: String?, to key: LeaderboardKey,
+    func add(
+        _ new: Adjustment, isDated: Bool, isForced: Bool, requestKey: String?, to whole: Leaderboard,
         into record: inout RecordBuilder
     ) throws(Refusal) -> (adjustment: Adjustment, isChange: Bool) {
-        let whole = try shard.defined(key, at: record.time)
         var new = new
         if let requestKey { new.id = IDHash(of: Array(requestKey.utf8)).value }
         if !isDated { new.at = whole.time(at: record.time) }
@@ -27,7 +26,6 @@ package struct Adjustments {
         }
         try check(new, among: all, in: whole, at: record.time)
         try requireRunningSeasons(at: new.at, of: whole, unless: isForced, record.time)
-        new.isOfSum = isOfSum(at: new.at, in: whole, record.time)
         try whole.account?.require(Holdings(storedBytes: new.key.count + new.encoded.count))
         try record.reserve(2048)
         shard.setNote(new.key, new.encoded, in: whole, &record)
@@ -86,16 +84,6 @@ package struct Adjustments {
         guard all.count(where: { $0.user == new.user }) < Adjustment.countPerPlayerMax else {
             throw .limitReached(what: "adjustments of a player", limit: Adjustment.countPerPlayerMax)
         }
-    }
-
-    /// The present rule gives the unit, unless the seasons that have ended with this time all have the other.
-    private func isOfSum(at instant: Timestamp, in whole: Leaderboard, _ time: Timestamp) -> Bool {
-        let (now, present) = (whole.time(at: time), whole.form.definition.contest.standings?.points == nil)
-        let ended = whole.slots(at: instant).filter {
-            !$0.isDraft && !whole.showsAllTime($0.window) && ($0.isClosed || whole.awaitsClosing($0, at: now))
-        }
-        let units = ended.map { whole.standingsRule(in: $0)?.points == nil }
-        return units.contains(present) ? present : units.first ?? present
     }
 
     private func requireRunningSeasons(

@@ -121,7 +121,8 @@ class Templates(AccountPagesTest):
         for (template, board), best in zip(TEMPLATES.items(), ("4:00", "10000", "50", "10000"), strict=True):
             self.define(template, believable=best)
             dashboard.goto(f"{url}{self.home}/start?leaderboard={board}")
-            self.assertEqual([paste(dashboard, game)["rank"] for _ in range(2)], [1, 1])
+            places = [paste(dashboard, game) for _ in range(2)]
+            self.assertEqual([(place["windows"][0] if board == "daily" else place)["rank"] for place in places], [1, 1])
         self.assertEqual(self.visible("time-trial", "dimension=track:alps"), [360_000])
         self.assertEqual(self.visible("league", "dimension=cohort:1"), [240])
         self.assertEqual(self.read("clan-war/groups/example")["score"], 50)
@@ -146,6 +147,14 @@ class Templates(AccountPagesTest):
         for command in [examples("csharp", csharp, []), examples("python", code["Python"], [])] * 2:
             run(*command, cwd=self.folder)
         self.assertEqual(self.read("race/top")["total"], 2)
+
+    def test_the_code_for_a_daily_challenge_prints_todays_rank(self) -> None:
+        self.define("daily-challenge")
+        code = snippets(self.owner.get(self.home).text)
+        csharp = code["Unity"].replace("UnityEngine", "System").replace("Debug.Log", "Console.WriteLine")
+        csharp = csharp.replace("PlayerPrefs", "Directory")
+        commands = examples("csharp", csharp, []), examples("python", code["Python"], [])
+        self.assertEqual([run(*command, cwd=self.folder).strip() for command in commands], ["1", "2"])
 
     def test_the_quickstart_has_the_same_code(self) -> None:
         self.ask("POST", "/v1/leaderboards", {"id": "harbour", "columns": [{"type": "integer", "order": "asc", "format": "duration_ms"}]})

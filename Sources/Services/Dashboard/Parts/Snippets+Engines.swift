@@ -37,7 +37,7 @@ extension Snippets {
 
             \(round("#", join: "await board.join()", start: "var run := await board.start_run(\(details.map { "{\($0)}" } ?? ""))"))\
             var place := await board.submit(\(score)\(adding("\"run\": run.ticket", to: details).map { ", {\($0)}" } ?? ""))
-            print(place.error.detail if place.error else str(place.rank))
+            print(place.error.detail if place.error else str(place.\(rank)))
             """
     }
 
@@ -61,7 +61,7 @@ extension Snippets {
 
             \(round("//", join: "await board.JoinAsync(me.User);", start: "var run = await board.StartRunAsync(me.User\(start.map { ", \($0)" } ?? ""));"))\
             var place = await board.SubmitAsync(me.User, \(score)\(adding("Run = run.Ticket", to: details).map { ", new Details { \($0) }" } ?? ""));
-            Debug.Log(place.Rank);
+            Debug.Log(place.\(rank.split(separator: ".").map { $0.prefix(1).uppercased() + $0.dropFirst() }.joined(separator: ".")));
             """
     }
 
@@ -97,7 +97,7 @@ extension Snippets {
 
             \(round("#", join: "board.join(me.user)", start: "run = board.start_run(me.user\(details.map { ", \($0)" } ?? ""))"))\
             place = board.submit(me.user, \(score)\(adding("run=run.ticket", to: details).map { ", \($0)" } ?? ""))
-            print(place.rank)
+            print(place.\(rank))
             """
     }
 

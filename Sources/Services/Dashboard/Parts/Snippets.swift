@@ -16,6 +16,8 @@ struct Snippets {
     let dimensions: [(name: String, value: String)]
     let needsJoining: Bool
     let startsRun: Bool
+    /// The fields of a response that lead to its rank, if a ranking is off.
+    let rankPath: [String]
     private let needsBuild: Bool
 
     /// Precondition: the leaderboard has a valid id, which needs no quoting.
@@ -38,7 +40,11 @@ struct Snippets {
         needsJoining = definition.contest.tournament?.needsJoining == true
         needsBuild = definition.contest.builds.isRequired
         startsRun = definition.contest.runs != nil
+        let off = definition.contest.rankingsOff
+        rankPath = (off.contains(.scores) ? ["levels"] : []) + (off.contains(.allTime) ? ["windows"] : [])
     }
+
+    var rank: String { rankPath.map { "\($0)[0]." }.joined() + "rank" }
 
     /// A number, or an array if there are several columns.
     var score: String { values.count == 1 ? values[0] : "[\(values.joined(separator: ", "))]" }
@@ -83,7 +89,7 @@ struct Snippets {
                   headers: { 'X-Api-Key': '\(key)', 'Content-Type': 'application/json' },
                   body: JSON.stringify(\(body))
                 })
-                console.log((await response.json()).rank)
+                console.log((await response.json()).\(rank))
                 """
             ),
             (
@@ -94,7 +100,7 @@ struct Snippets {
                 score = \(body)
                 request = urllib.request.Request('\(address)', json.dumps(score).encode(),
                     {'X-Api-Key': '\(key)', 'Content-Type': 'application/json'})
-                print(json.load(urllib.request.urlopen(request))['rank'])
+                print(json.load(urllib.request.urlopen(request))\(rankPath.map { "['\($0)'][0]" }.joined())['rank'])
                 """
             ),
             (

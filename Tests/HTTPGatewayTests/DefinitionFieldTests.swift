@@ -20,7 +20,7 @@ struct DefinitionFieldTests {
             {"title": "Cup", "columns": [{"name": "b", "type": "integer", "format": "number"}], "tie": "last",
              "windows": [{"name": "week", "every": "week"}],
              "dimensions": [{"name": "clan", "values": ["red"]}, {"name": "track", "of": "run"}],
-             "expire": {"idle_days": 30, "seasons_kept": 5}, "max_attachment_bytes": 100,
+             "expire": {"idle_days": 30, "seasons_kept": 5, "attachment_days": 7}, "max_attachment_bytes": 100,
              "builds": {"refused": ["1.0"], "required": true}, "tournament": {"attempts": 3},
              "rewards": [{"name": "gold", "rank": 1}], "hold_claims": "reviews", "groups": [{"dimension": "clan"}],
              "standings": {"points": [3, 1]}, "runs": {"required": true}, "main_ranking": "clans",

@@ -30,7 +30,8 @@ extension LeaderboardActions {
         guard service.clusterSupports(revision: 4) else { throw ServiceError.refused(.objection(.olderNodes)) }
         var (action, user) = ("runs.reopen", [UInt8]?.none)
         if let run = selection.run {
-            (action, user) = ("run.reopen", try await service.answer(RunQuestion(key, run)).value.user)
+            action = "run.reopen"
+            user = try await service.answer(RunQuestion(key, run)).value.user
         }
         let limits: [String?] = [
             selection.run?.description, selection.build.map { "build \($0)" }, selection.from.map { "from \($0)" },

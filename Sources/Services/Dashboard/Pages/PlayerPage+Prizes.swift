@@ -41,7 +41,8 @@ extension PlayerPage {
         -> [Prize]
     {
         var prizes: [Prize] = []
-        for window in Set(board.definition.contest.rewards.map(\.window)).sorted() {
+        // Not only the windows that have rewards now: a season keeps those that it ended with.
+        for window in board.definition.windows.filter({ $0.snapshotsKept == nil }).map(\.name).sorted() {
             let seasons = try await context.service.seasons(board.key, window: window).value.filter(\.isClosed)
             for id in seasons.prefix(prizeSeasonCountMax).map(\.season.id) {
                 let season = BoardSelector(window: window, season: id)

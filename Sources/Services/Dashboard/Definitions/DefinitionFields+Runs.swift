@@ -34,7 +34,7 @@ extension DefinitionFields {
         form.select(
             "recordings", "Others can read a recording", &options.withholdsRecordings,
             [("no", false, "at once"), ("yes", true, "after its season")],
-            hint: "Choose the latter, or anybody can send the leader’s solution as their own.")
+            hint: "If they can at once, anybody can send the leader’s solution as their own.")
         form.shown(if: !levels.isEmpty) {
             let choices: [FormBinder.Choice<String?>] = [("", nil, "no")] + levels.map { ($0.0, $0.1, "of \($0.2)") }
             form.select("dimension", "Each season is a level", &options.dimension, choices)
@@ -47,7 +47,7 @@ extension DefinitionFields {
             return form.select(
                 "attempt", "An attempt is used", &rule.options.usesAttemptAtStart,
                 [("no", false, "by the score"), ("yes", true, "when the run starts")],
-                hint: "Choose the latter, or players can quit a bad run for free.")
+                hint: "If only the score uses it, players can quit a bad run for free.")
         }
         rule.options.usesAttemptAtStart = false
         guard !exists, tournament == nil, let window = rule.window else { return }

@@ -109,6 +109,23 @@ class Results(BoardTest):
             self.assertEqual(len(found[1]), 13)
             self.assertEqual(found[0], [place for place in found[1] if place[0] not in erased], tie)
 
+    def test_new_rules_keep_a_tie_by_name_with_erased_players_in_its_order(self) -> None:
+        for seed in range(4):
+            users = [f"{letter}-tied{seed}" for letter in "abcdefgh"]
+            self.start(f"nameless{seed}", tie="member", rewards=[{"name": "medal", "rank": 8}])
+            self.play(**dict.fromkeys(random.Random(seed).sample(users, 8), 5))
+            self.next_day()
+            for user in users[1::3]:
+                self.erase(user)
+            changes = {"columns": [{"name": "score", "operator": "sum"}], "closed_results": True}
+            path = f"/replays/{self.do('POST /replays', changes)['id']}"
+            self.node.catch_up("feed", "replays")
+            self.assertNotIn("code", self.do(f"POST {path}/adopt"))
+            self.node.catch_up("feed", "replays")
+            self.assertEqual(self.do(f"GET {path}")["state"], "adopted")
+            self.assertEqual([(place["user"][0], place["rank"]) for place in self.do("GET /result", **DAY)["places"]],
+                             [("a", 1), ("c", 3), ("d", 4), ("f", 6), ("g", 7)])
+
     def test_a_review_from_after_the_closing_is_erased_even_during_a_replay(self) -> None:
         self.start("drafted", dimensions=["clan"], groups=[{"dimension": "clan"}])
         self.play(eve=9, ann=5)

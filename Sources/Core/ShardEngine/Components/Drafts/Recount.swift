@@ -103,6 +103,7 @@ struct Recount {
         for pair in pairs(of: member, tally) {
             var row = row(of: member, in: pair, tally, carriedCount: &verdict.carriedCount)
             if pair.ranking == nil { isRanked = row.entry != nil } else if !isRanked, !pair.isClosed { row.entry = nil }
+            if row.model == nil, keepsTieByName(of: member, in: pair, row.entry) { row.model = pair.real.board }
             let isDrafted = pair.new.board.slot(of: member) != nil
             // An entry that the real side left out keeps its groups, which may differ from those of its last score.
             if isDrafted, draft.state.isFilled, tally.regainsScores || pair.real.board.slot(of: member) == nil {
@@ -112,6 +113,15 @@ struct Recount {
         }
         if !draft.ownWindows.isEmpty { addOwnRows(of: member, tally, isRanked: isRanked, to: &verdict) }
         return verdict
+    }
+
+    /// Erased players have no names, so only the real order says on which side of them an unchanged score belongs.
+    private func keepsTieByName(of member: UInt32, in pair: Pair, _ entry: StoredEntry?) -> Bool {
+        let real = pair.real.board
+        guard real.hasNamelessTies, pair.new.board.rules.tie == .member, let slot = real.slot(of: member) else {
+            return false
+        }
+        return pair.new.scoring.rounded(real.storedEntry(at: slot).score) == entry?.score
     }
 
     /// In how many rankings a member is looked up, apart from their own.

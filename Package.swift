@@ -53,7 +53,7 @@ let modules: [Target] = [
     target("Sources/Ports/ControlPlane", "Billing", "Cryptography", "Leaderboards"),
     target("Sources/Ports/EventHistories", "Events", "Formats", "Leaderboards", "ShardModel"),
     target("Sources/Ports/StoragePorts", "Formats", "Leaderboards", "ShardModel"),
-    target("Sources/Ports/Telemetry", "CThreads", "Randomness"),
+    target("Sources/Ports/Telemetry", "CThreads", "Logging", "Randomness"),
 
     target(
         "Sources/Adapters/BackupStorage", "Admission", "AsyncIO", "CIntrinsics", "Cryptography", "CurlClients",
@@ -81,7 +81,7 @@ let modules: [Target] = [
         "Telemetry"),
     target(
         "Sources/Adapters/Sockets", "AsyncIO", "CUring", "ClusterTopology", "Cryptography", "Logging", "NIOCore",
-        "NIOPosix", "NIOSSL", "ServiceLifecycle"),
+        "NIOPosix", "NIOSSL", "ServiceLifecycle", "Telemetry"),
     target(
         "Sources/Adapters/StripePayments", "AsyncIO", "Billing", "ControlPlane", "Cryptography", "Formats",
         "Leaderboards"),
@@ -99,7 +99,7 @@ let modules: [Target] = [
         "Tenancy"),
     target(
         "Sources/Runtime/Jobs", "Billing", "ControlPlane", "Cryptography", "EventHistories", "Events", "Formats",
-        "Leaderboards", "Logging", "NodeCalls", "ServiceLifecycle", "ShardModel"),
+        "Leaderboards", "Logging", "NodeCalls", "ServiceLifecycle", "ShardModel", "Telemetry"),
     target(
         "Sources/Runtime/NodeCalls", "AsyncIO", "ClusterTopology", "EventHistories", "Events", "Leaderboards",
         "NIOConcurrencyHelpers", "NIOCore", "NIOPosix", "NameRules", "Randomness", "ShardEngine", "ShardModel",
@@ -153,7 +153,7 @@ let modules: [Target] = [
     target(
         "Sources/Assembly/BackupArchives", "AsyncIO", "BackupStorage", "ControlPlane", "Cryptography", "EventHistories",
         "HostProcess", "Jobs", "Leaderboards", "Logging", "NodeCalls", "NodeRuntime", "NodeSettings",
-        "ServiceLifecycle", "ShardModel", "StoragePorts"),
+        "ServiceLifecycle", "ShardModel", "StoragePorts", "Telemetry"),
     target(
         "Sources/Assembly/BackupTools", "AdminUseCases", "BackupArchives", "BackupStorage", "ControlDatabase",
         "ControlPlane", "Cryptography", "EventHistories", "Events", "Leaderboards", "LocalStorage", "Logging", "NATS",
@@ -162,7 +162,7 @@ let modules: [Target] = [
     target(
         "Sources/Assembly/Clustering", "AdminUseCases", "ClusterTopology", "ControlPlane", "Cryptography",
         "HostProcess", "Jobs", "Leaderboards", "Logging", "NIOPosix", "NodeCalls", "NodeRuntime", "NodeSettings",
-        "ServiceLifecycle", "ShardModel", "Sockets", "Tenancy"),
+        "ServiceLifecycle", "ShardModel", "Sockets", "Telemetry", "Tenancy"),
     target(
         "Sources/Assembly/NodeSettings", "Admission", "ClusterTopology", "ControlPlane", "HTTPTypes", "HostProcess",
         "Leaderboards", "Logging", "NATS", "StoragePorts", "Yams"),
@@ -173,7 +173,8 @@ let modules: [Target] = [
 
     target(
         "Sources/Executables/laurel", "ArgumentParser", "AsyncIO", "BackupArchives", "BackupStorage", "ControlDatabase",
-        "Cryptography", "CurlClients", "Events", "Formats", "HostProcess", "Importers", "Leaderboards", "NATS",
+        "ControlPlane", "Cryptography", "CurlClients", "Events", "Formats", "HostProcess", "Importers", "Leaderboards",
+        "NATS",
         "NIOCore", "NIOSSL", "NodeCalls", "NodeRuntime", "NodeSettings", "RedisFrontend", "SQLDatabases", "ShardModel"),
     target(
         "Sources/Executables/laureld", "AdminAPI", "AdminUseCases", "Admission", "ArgumentParser", "AsyncIO",
@@ -302,7 +303,7 @@ let tests: [Target] = [
         "Tests/SocketsTests", "AsyncIO", "ClusterTopology", "Leaderboards", "Logging", "NIOCore", "NIOPosix", "Sockets",
         "TestSupport"),
     target("Tests/StuckThreadsTests", "HostProcess"),
-    target("Tests/TelemetryTests", "CurlClients", "Telemetry"),
+    target("Tests/TelemetryTests", "CurlClients", "Logging", "Telemetry"),
     target(
         "Tests/TenancyTests", "AccessSupport", "Admission", "ControlPlane", "Cryptography", "Leaderboards", "Logging",
         "LoggingSupport", "PortConformance", "ShardModel", "SigningSupport", "Tenancy"),

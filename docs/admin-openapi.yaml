@@ -2387,7 +2387,7 @@ components:
         explanation: {type: string, description: "The figures behind it, for people to read."}
     Diagnosis:
       type: object
-      required: [id, name, state, uptime_seconds, faults]
+      required: [id, name, state, uptime_seconds, faults, warnings]
       properties:
         id: {type: string, description: The node's ID.}
         name: {type: string, description: The node's name.}
@@ -2397,13 +2397,19 @@ components:
           description: What the node's health checks have found.
           type: array
           maxItems: 1000
-          items:
-            type: object
-            required: [kind, message, advice]
-            properties:
-              kind: {type: string, description: "The check, such as `memory`. Later versions may add kinds."}
-              message: {type: string, description: What is wrong.}
-              advice: {type: string, description: What to do about it.}
+          items: {$ref: "#/components/schemas/Fault"}
+        warnings:
+          description: What may need attention, although nothing fails.
+          type: array
+          maxItems: 1000
+          items: {$ref: "#/components/schemas/Fault"}
+    Fault:
+      type: object
+      required: [kind, message, advice]
+      properties:
+        kind: {type: string, description: "The check, such as `memory`. Later versions may add kinds."}
+        message: {type: string, description: What is wrong.}
+        advice: {type: string, description: What to do about it.}
     SlowStep:
       type: object
       required: [id, at, loop, duration_ms, cpu_ms, project, operation, operation_ms]

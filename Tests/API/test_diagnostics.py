@@ -8,6 +8,7 @@ import threading
 
 from configured import ConfiguredTest
 from fixtures.failing_webhooks import FailingWebhooks
+from http_messages import send_json
 from laureld import PROGRAMS, Document
 from waiting import PATIENCE, eventually
 
@@ -45,6 +46,39 @@ class RealNode(ConfiguredTest):
         self.assertNotIn("secret-path", message)
         self.node.administer("DELETE", path)
         self.assertEqual(self.faults(), [])
+
+    def report(self) -> tuple[int, str]:
+        return doctor(self.ports["admin"], self.node.secret("operator.key"))
+
+    def test_players_who_share_the_address_of_an_untrusted_proxy_are_a_fault(self) -> None:
+        self.start()
+        key = self.ask("POST", "/admin/v1/projects/default/keys", {"name": "game", "scopes": ["publishable"]})["key"]
+
+        def sign_in(**headers: str) -> int:
+            return send_json(self.ports["http"], key, "POST", "/v1/sessions", {}, headers).status
+
+        self.assertIn(429, [sign_in() for _ in range(62)])
+        self.assertEqual(self.report()[0], 0)
+        self.assertEqual(sign_in(Forwarded="for=198.18.0.7"), 429)
+        self.assertRegex(self.report()[1], "problem configuration .*127.0.0.1, which looks like a proxy")
+        self.node.line("add its address to trusted-proxies")
+
+    def test_keys_of_a_lost_pepper_are_a_fault_until_they_are_revoked(self) -> None:
+        self.start()
+        (key,) = self.ask("GET", "/admin/v1/projects/default/keys")["items"]
+        self.start("pepper=" + "ab" * 32)
+        self.assertRegex(self.report()[1], "problem configuration .*The pepper has changed")
+        eventually(lambda: 'laurel_faults{kind="configuration"} 1' in self.metrics())
+        self.node.administer("POST", f"/keys/{key['id']}/revoke")
+        eventually(lambda: self.report()[0] == 0, costly=True)
+
+    def test_an_unmounted_backup_is_a_warning_or_stops_the_start(self) -> None:
+        (self.folder / "mount").mkdir()
+        settings = [f"backup={self.folder}/mount", f"restore-from={self.folder}/mount"]
+        self.assertRaisesRegex(EOFError, "restore-required: .* has no backup", self.start, *settings, "restore-required=true")
+        self.start(*settings)
+        eventually(lambda: self.report()[0] == 0, costly=True)
+        self.assertRegex(self.report()[1], "warning configuration .*is on the data directory's disk")
 
 
 class OtherVersions(ConfiguredTest):

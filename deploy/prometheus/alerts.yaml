@@ -255,6 +255,22 @@ groups:
           summary: "Node {{ $labels.instance }} has found a wrong clock, or data that is ahead of its clock."
           runbook_url: "{{ $externalLabels.docs }}/operate/runbooks#laurelclockwrong"
 
+      - alert: LaurelLinkBroken
+        expr: max by (cluster) (laurel_faults{kind="network"}) > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "Two nodes or log servers are alive, but can't reach each other."
+          runbook_url: "{{ $externalLabels.docs }}/operate/runbooks#laurellinkbroken"
+
+      - alert: LaurelNeedsAttention
+        expr: max by (cluster, kind) (laurel_faults{kind=~"configuration|mail|jobs"}) > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "A node has a fault of kind {{ $labels.kind }} that a person must fix."
+          runbook_url: "{{ $externalLabels.docs }}/operate/runbooks#laurelneedsattention"
+
       - alert: LaurelSettingsDiffer
         expr: max by (cluster) (laurel_faults{kind="settings"}) > 0
         for: 30m

@@ -479,6 +479,18 @@ tests:
         eval_time: 150m
         exp_samples:
           - {labels: '{alertname="LaurelSettingsDiffer"}', value: 1}
+  - name: A link is broken, and a node has the wrong pepper
+    interval: 1m
+    input_series:
+      - *up
+      - {series: 'laurel_faults{job="laurel", kind="network"}', values: 1x200}
+      - {series: 'laurel_faults{job="laurel", kind="configuration"}', values: 1x200}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 150m
+        exp_samples:
+          - {labels: '{alertname="LaurelLinkBroken"}', value: 1}
+          - {labels: '{alertname="LaurelNeedsAttention"}', value: 1}
   - name: A setting is being rolled out
     interval: 1m
     input_series:

@@ -7,6 +7,7 @@ import NIOPosix
 import NodeSettings
 import ServiceLifecycle
 import Synchronization
+import Telemetry
 
 /// Reads the file of regions every few seconds and applies the changes that don't need a restart.
 ///
@@ -72,7 +73,9 @@ package final class RegionsWatcher: Service {
         } catch {
             let reason = "\(error)".replacing("\n ", with: ";")
             state.withLock { $0.refusal = reason }
-            logger.error("\(reason); the previous regions stay in force")
+            logger.raise(
+                Fault(.configuration, "\(reason); the previous regions stay in force.", advice: "Correct the file."),
+                of: path)
         }
     }
 
@@ -81,6 +84,7 @@ package final class RegionsWatcher: Service {
             defer { (state.map, state.refusal) = (next, nil) }
             return state.refusal != nil
         }
+        RaisedFaults.clear(path)
         let changes = map.changes(to: next)
         guard !changes.isEmpty else {
             if wasRefused { logger.notice("regions-file: \(path) matches the regions in force again") }

@@ -11,8 +11,8 @@ extension Settings {
             let needsCertificate = isAdminURLSecure && tlsCertificate == nil
             if let obstacle = needsCertificate ? "https:// needs a tls-certificate." : address.obstacle {
                 admin = nil
-                remarks.append(
-                    "LAUREL_ADMIN is taken for another node's address, and this node has no admin API. \(obstacle)")
+                cautions.append(
+                    ("LAUREL_ADMIN is taken for another node's address, and this node has no admin API.", obstacle))
                 return
             }
         }

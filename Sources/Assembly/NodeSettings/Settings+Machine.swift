@@ -8,8 +8,8 @@ extension Settings {
         }
         guard sources["memory-bytes-max"] == nil else {
             if let limit, limit.byteCount < memoryBytesMax {
-                remarks.append(
-                    "memory-bytes-max is \(Self.gibibytes(memoryBytesMax)), but \(Self.text(of: limit)).")
+                let message = "memory-bytes-max is \(Self.gibibytes(memoryBytesMax)), but \(Self.text(of: limit))."
+                cautions.append((message, "Lower the setting, or give the node more memory."))
             }
             return
         }
@@ -35,9 +35,8 @@ extension Settings {
         httpConnectionsMax = granted[0]
         if granted.count > 1 { redisConnectionsMax = granted[1] }
         let redis = granted.count > 1 ? " and \(granted[1]) Redis connections" : " connections"
-        remarks.append(
-            "This process may open \(limit) files, so it accepts only \(granted[0]) HTTP\(redis): raise the limit (ulimit -n, LimitNOFILE) for more."
-        )
+        let message = "This process may open \(limit) files, so it accepts only \(granted[0]) HTTP\(redis)."
+        cautions.append((message, "Raise the limit (ulimit -n, LimitNOFILE) for more."))
     }
 
     private static let memoryBytesMin = 64 << 20

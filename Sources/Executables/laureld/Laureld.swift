@@ -30,8 +30,9 @@ struct Laureld: ParsableCommand {
         var patience = Self.patience
         do {
             var command = try parseAsRoot()
+            // A node raises these itself.
+            for remark in timeZones.remarks where !(command is Serve) { StandardStreams.errors.say(remark) }
             if !(command is Serve) { patience = .infinity }
-            for remark in timeZones.remarks { StandardStreams.errors.say(remark) }
             try command.run()
         } catch  where exitCode(for: error) == .success {
             // Help, the version, a completion script.

@@ -2,6 +2,7 @@ import CurlClients
 import Foundation
 import Logging
 import NodeSettings
+import Telemetry
 
 extension OutboundTrust {
     static func configured(by context: StartContext) throws -> OutboundTrust {
@@ -15,7 +16,9 @@ extension OutboundTrust {
         let problem = "\(path) isn't a readable PEM file with certificates"
         if chosen != nil { throw StartError("outbound-authority: \(problem)") }
         // The variable may be meant for other programs.
-        context.logger.warning("SSL_CERT_FILE is ignored: \(problem)")
+        context.logger.raise(
+            .warning(.configuration, "SSL_CERT_FILE is ignored: \(problem).", advice: "Correct or remove the variable.")
+        )
         return .system
     }
 }

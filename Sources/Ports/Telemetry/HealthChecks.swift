@@ -17,14 +17,14 @@ package final class HealthChecks: Sendable {
     }
 
     package func faults() async -> [Fault] {
-        var found: [Fault] = []
+        var found = RaisedFaults.current
         for check in checks.withLock({ $0 }) { found += await check() }
         return found
     }
 
     /// The number of faults of each kind, including zeros.
     package func metric() async -> MetricFamily {
-        let kinds = await faults().map(\.kind)
+        let kinds = await faults().filter { !$0.isWarning }.map(\.kind)
         let counts = Fault.Kind.allCases.map { kind -> (String, Double?) in
             (kind.rawValue, Double(kinds.count { $0 == kind }))
         }

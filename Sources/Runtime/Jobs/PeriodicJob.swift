@@ -2,11 +2,13 @@ package import EventHistories
 package import Logging
 package import NodeCalls
 import ServiceLifecycle
+import Telemetry
 
 /// Runs a step repeatedly until the node shuts down. A failed step is retried after the usual interval.
 ///
 /// A job runs on one node per project or cluster. During a failover two nodes may both run a step, so steps must be
-/// idempotent or detect the conflict. Each distinct failure is logged once, and so is the recovery.
+/// idempotent or detect the conflict. Each distinct failure is logged once, and so is the recovery. A job that
+/// keeps failing is a fault.
 package struct PeriodicJob<State: Sendable>: Service, CustomStringConvertible {
     /// The job's name in the log, such as "event publishing".
     package let description: String
@@ -56,8 +58,12 @@ package struct PeriodicJob<State: Sendable>: Service, CustomStringConvertible {
         await cancelWhenGracefulShutdown {
             var state = initialState
             var lastFailure: String?
+            var failingSince: Duration?
             while (try? await rounds.pause(for: interval(state), on: clock)) != nil {
                 let round = rounds.begin()
+                defer {
+                    if lastFailure == nil, failingSince.take() != nil { RaisedFaults.clear(description) }
+                }
                 guard await isResponsible() else {
                     (state, lastFailure) = (initialState, nil)
                     round?.end()
@@ -75,6 +81,11 @@ package struct PeriodicJob<State: Sendable>: Service, CustomStringConvertible {
                     round?.end(leaving: [PendingWork(failure: reason)])
                     if reason != lastFailure { logger.warning("\(description) failed and will be retried: \(reason)") }
                     lastFailure = reason
+                    failingSince = failingSince ?? clock.uptime()
+                    if let failingSince, clock.uptime() - failingSince > .seconds(300) {
+                        let message = "The job \"\(description)\" has been failing for over five minutes: \(reason)."
+                        logger.raise(Fault(.jobs, message, advice: "Fix the cause. The job retries."), of: description)
+                    }
                     if !keepsStateAfterError { state = initialState }
                 }
             }

@@ -34,7 +34,7 @@ final class GatewayResponder: Sendable {
         var generator = SystemRandomNumberGenerator()
         requestIDs = RequestIDs(using: &generator)
         documents = StaticFiles(publicURL: configuration.publicURL)
-        tickets = LiveTickets(secret: gatekeeper.secret(for: "live tickets"))
+        tickets = LiveTickets(secrets: gatekeeper.signingKeys(for: "live tickets"))
         errorPage = documents.address(of: "errors")
         shedder = LoadShedder()
         refusalDelay = RefusalDelay(configuration.holdingBack, countMax: configuration.heldBackCountMax)
@@ -75,6 +75,7 @@ final class GatewayResponder: Sendable {
         } catch {
             context.ticket?.end(isSuccess: false)
             guard let problem = Problem(answering: error) else { throw error }
+            if problem.isAboutAddress { reportUntrustedProxy(context.peer, request.headers) }
             if problem.code == .rateLimited || problem.code == .historyBehind || problem.code == .addressDenied
                 || problem.code == .playerBlocked
             {

@@ -31,7 +31,9 @@ final class CollectorLine: Sendable {
         if let certificate = target.certificate, let key = target.key {
             configuration.identity = ClientIdentity(certificate: certificate, key: key)
             if configuration.identity == nil {
-                logger.error("OTLP: \(certificate) and \(key) can't be used: they aren't a PEM certificate and its key")
+                let message =
+                    "OTLP: \(certificate) and \(key) can't be used: they aren't a PEM certificate and its key."
+                logger.raise(Fault(.configuration, message, advice: "Correct the files, and restart the node."))
             }
         }
         client = CurlHTTPClient(configuration)
@@ -65,8 +67,11 @@ final class CollectorLine: Sendable {
         Instrument.drop(count, of: signal)
         guard isWell.exchange(count == 0, ordering: .relaxed) != (count == 0) else { return }
         if count > 0 {
-            logger.warning("OTLP: dropping \(signal): \(reason)")
+            logger.raise(
+                .warning(.configuration, "OTLP: dropping \(signal): \(reason).", advice: "Check the collector."),
+                of: "OTLP \(signal)")
         } else {
+            RaisedFaults.clear("OTLP \(signal)")
             logger.notice("OTLP: the collector accepts \(signal) again")
         }
     }

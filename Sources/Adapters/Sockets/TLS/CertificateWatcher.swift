@@ -2,6 +2,7 @@ internal import Logging
 internal import NIOPosix
 internal import ServiceLifecycle
 internal import Synchronization
+internal import Telemetry
 
 /// Keeps TLS contexts current: checks every few seconds whether their files have changed.
 ///
@@ -45,10 +46,14 @@ package final class CertificateWatcher<Contexts: Sendable>: Service {
             do {
                 let contexts = try read()
                 current.withLock { $0 = (contexts, stamps) }
+                RaisedFaults.clear(label)
                 logger.notice("\(label): new connections use the certificate now in \(paths[0])")
             } catch {
                 current.withLock { $0.stamps = stamps }
-                logger.error("\(label): \(error); keeping the current certificate")
+                let fault = Fault(
+                    .configuration, "\(label): \(error); keeping the current certificate.",
+                    advice: "Correct the files, without which the node can't restart.")
+                logger.raise(fault, of: label)
             }
         }
     }

@@ -5,7 +5,7 @@ struct Diagnostics {
     let nodes: [JSONValue]
 
     var findings: [Finding] {
-        var findings = faults
+        var findings = listed(in: "faults", as: .problem) + listed(in: "warnings", as: .warning)
         if let names = names(where: { $0[text: "state"] == "unreachable" }) {
             let advice = "Check their logs, and the cluster-listen port between the nodes."
             findings.append(.problem(.node, "No response from \(names).", advice))
@@ -31,14 +31,14 @@ struct Diagnostics {
     }
 
     /// A fault that several nodes have is shown once. Kinds of a newer version appear under `node`.
-    private var faults: [Finding] {
+    private func listed(in list: String, as level: Finding.Level) -> [Finding] {
         var distinct: [JSONValue] = []
-        for fault in nodes.flatMap({ $0[list: "faults"] }) where !distinct.contains(fault) { distinct.append(fault) }
+        for fault in nodes.flatMap({ $0[list: list] }) where !distinct.contains(fault) { distinct.append(fault) }
         return distinct.map { fault in
-            let names = names { $0[list: "faults"].contains(fault) } ?? ""
-            return .problem(
-                Finding.Check(rawValue: fault[cell: "kind"]) ?? .node, "\(names): \(fault[text: "message"] ?? "")",
-                fault[text: "advice"] ?? "")
+            let names = names { $0[list: list].contains(fault) } ?? ""
+            return Finding(
+                level: level, check: Finding.Check(rawValue: fault[cell: "kind"]) ?? .node,
+                message: "\(names): \(fault[text: "message"] ?? "")", advice: fault[text: "advice"] ?? "")
         }
     }
 

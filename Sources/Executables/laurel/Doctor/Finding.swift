@@ -9,7 +9,7 @@ struct Finding: Sendable {
     enum Check: String, CaseIterable {
         case settings, ports, disk, memory, certificates, sync, postgres, control, history, nats, log, node, cluster
         case regions, versions, clocks, checkpoints, feed, idempotency, webhooks, requests, latency, backup, plans
-        case protection
+        case protection, configuration, network, mail, jobs
     }
 
     let level: Level

@@ -49,7 +49,7 @@ struct MachineChecks {
         let readiness: Finding =
             status == 200
             ? .ok(.node, "The node is ready.")
-            : .problem(.node, "The node isn't ready.", "Wait if it has just started. \(journal)")
+            : .problem(.node, "The node isn't ready.", "Wait if it has just started, or see its faults. \(journal)")
         return (closed.isEmpty ? [.ok(.ports, "Listening: \(list).")] : closed) + [readiness]
     }
 

@@ -7,6 +7,7 @@ import NodeCalls
 import NodeSettings
 import NodeStorage
 import ServiceLifecycle
+import Telemetry
 import UnixSignals
 
 /// `laureld` itself: a node that serves.
@@ -41,7 +42,11 @@ struct Serve: ParsableCommand {
         let context = StartContext(
             settings: restored, directory: try DataDirectory(restored), console: console, logger: logger)
         await ClockGuard.install(context)
-        for remark in settings.remarks + telemetry.remarks { console.say(remark) }
+        for remark in settings.remarks { console.say(remark) }
+        let cautions =
+            restored.cautions + telemetry.remarks.map { ($0, "Correct or remove the variable.") }
+            + Laureld.timeZones.remarks.map { ($0, "Check the package tzdata, and restart the node.") }
+        for (message, advice) in cautions { logger.raise(.warning(.configuration, message, advice: advice)) }
         console.say("Time zone rules: tzdata \(Laureld.timeZones.version)")
         let deadline = StopDeadline(seconds: settings.shutdownSeconds)
         try await Closer.closing { closer in

@@ -41,7 +41,7 @@ struct ShowSettings: ParsableCommand {
             console.say(setting.key + padding + value)
         }
         settings.adaptMemory()
-        for remark in settings.remarks { console.say(remark) }
+        for remark in settings.remarks + settings.cautions.map({ "\($0) \($1)" }) { console.say(remark) }
     }
 }
 

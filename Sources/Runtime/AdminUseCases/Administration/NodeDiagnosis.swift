@@ -9,13 +9,17 @@ package struct NodeDiagnosis: Sendable {
         case unreachable
     }
 
+    /// Kinds are texts, since a newer node may know more of them.
+    package typealias Finding = (kind: String, message: String, advice: String)
+
     package let id: UInt64
     package let name: String
     package var state = State.checked
     /// Nil unless the node was checked.
     package var uptimeSeconds: Int?
-    /// Kinds are texts, since a newer node may know more of them.
-    package var faults: [(kind: String, message: String, advice: String)] = []
+    package var faults: [Finding] = []
+    /// What may need attention, although nothing fails.
+    package var warnings: [Finding] = []
 
     package init(id: UInt64, name: String) {
         self.id = id

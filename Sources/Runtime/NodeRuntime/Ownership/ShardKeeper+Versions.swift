@@ -2,6 +2,7 @@ internal import ClusterTopology
 internal import Leaderboards
 internal import Logging
 internal import NodeCalls
+internal import Telemetry
 
 // During an upgrade node by node, a log may have records that only newer nodes can read.
 extension ShardKeeper {
@@ -18,15 +19,17 @@ extension ShardKeeper {
         environment.ownership?.revision.ofMembers = members.commonRevision
         let outdated = members.first(olderThan: LogRevision.oldestSupported)
         defer { reported = outdated?.id }
+        if outdated == nil, reported != nil { RaisedFaults.clear("an outdated node") }
         guard let outdated, outdated.id != reported else { return true }
         let problem =
-            "node \(outdated.title) runs version \(outdated.version), which is too old to share a cluster with this one:"
-            + " stop that node, or upgrade one release at a time"
+            "node \(outdated.title) runs version \(outdated.version), which is too old to share a cluster with this one"
         guard now - start > Self.joiningTime else {
-            environment.fail(problem)
+            environment.fail("\(problem): stop that node, or upgrade one release at a time")
             return false
         }
-        environment.logger.error("\(problem)")
+        environment.logger.raise(
+            Fault(.configuration, "The \(problem).", advice: "Stop that node, or upgrade one release at a time."),
+            of: "an outdated node")
         return true
     }
 
@@ -40,6 +43,8 @@ extension ShardKeeper {
             environment.logger.error(
                 "shard \(shard.id) needs a newer version of Laurel; upgrade this node: \(what)",
                 metadata: ["shard": "\(shard.id)"])
+            environment.logger.raise(
+                Fault(.configuration, "The log has records of a newer version.", advice: "Upgrade this node."))
         }
         await shard.vacate()
     }

@@ -4,6 +4,7 @@ internal import Leaderboards
 package import Logging
 internal import ServiceLifecycle
 internal import Synchronization
+internal import Telemetry
 
 /// The keys, projects, tenants and plans of the control database, in memory and at most a quarter of a second old.
 ///
@@ -182,7 +183,13 @@ package final class AccessDirectory: Service {
     private func announce(_ records: [ControlRecord]) {
         changeCount.add(1, ordering: .releasing)
         for case .project(let changed) in records {
-            for problem in project(changed.id)?.problems ?? [] { logger.warning("invalid settings: \(problem)") }
+            let (problems, subject) = (project(changed.id)?.problems ?? [], "the settings of \(changed.id)")
+            if problems.isEmpty || changed.isDeleted {
+                RaisedFaults.clear(subject)
+            } else {
+                let message = "A project has invalid settings: \(problems.joined(separator: "; "))."
+                logger.raise(.warning(.configuration, message, advice: "Save its settings again."), of: subject)
+            }
         }
     }
 

@@ -4,6 +4,7 @@ internal import NIOPosix
 package import NodeCalls
 internal import ServiceLifecycle
 internal import Synchronization
+import Telemetry
 
 /// One line for each request, in a file or on standard output.
 ///
@@ -118,7 +119,8 @@ extension AccessLog: Service {
             if count < 0, errno == EINTR || errno == EAGAIN { continue }
             guard count > 0 else {
                 let reason = isTaken ? String(cString: strerror(errno)) : "its reader doesn't read"
-                logger.error("access log: \(reason); lines are lost", metadata: ["lines": "\(taken.lineCount)"])
+                let fault = Fault(.configuration, "access log: \(reason); lines are lost.", advice: "Check access-log.")
+                logger.raise(fault, of: "writing the access log", for: .seconds(60))
                 queue.withLock { $0.droppedCount += taken.droppedCount + taken.lineCount }
                 return
             }
@@ -141,8 +143,10 @@ extension AccessLog: Service {
         do {
             let new = try Self.open(path)
             close(file.withLock { exchange(&$0, with: new) })
+            RaisedFaults.clear(path)
         } catch {
-            logger.error("\(error.description); still writing to the old file")
+            let message = "\(error.description); still writing to the old file."
+            logger.raise(.warning(.configuration, message, advice: "Check access-log and its directory."), of: path)
         }
     }
 }

@@ -2,8 +2,10 @@ import Admission
 import ControlPlane
 import Formats
 import HTTPTypes
+import Logging
 import NodeCalls
 import ShardModel
+import Telemetry
 import Tenancy
 
 /// Feeds the project's `TrafficReport`.
@@ -33,6 +35,17 @@ extension GatewayResponder {
         guard problem.isRefusal else { return }
         gatekeeper.track(refused: 1, of: caller, from: address)
         track(problem, in: caller.project)
+    }
+
+    /// Called when an address has reached a limit. Only a private one counts, since anybody can send the headers.
+    func reportUntrustedProxy(_ peer: IPAddress?, _ headers: HTTPFields) {
+        guard let peer, !peer.isPublic, !configuration.trustedProxies.contains(peer),
+            headers.contains(.forwardedFor) || headers.contains(.forwarded)
+        else { return }
+        let fault = Fault(
+            .configuration, "Players are refused because they share the limits of \(peer), which looks like a proxy.",
+            advice: "If it is yours, add its address to trusted-proxies.")
+        gatekeeper.logger.raise(fault, of: "an untrusted proxy", for: .seconds(3600))
     }
 
     /// Tracks each score as counted or refused.

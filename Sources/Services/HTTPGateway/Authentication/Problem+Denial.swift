@@ -49,11 +49,16 @@ extension Problem {
         self.detail = detail
     }
 
+    /// Whether the limit of the client's address has refused the request.
+    var isAboutAddress: Bool { code == .rateLimited && detail.hasPrefix(Self.limit(of: .address)) }
+
+    private static func limit(of subject: RateFigures.Subject) -> String { "The limit of the \(subject.rawValue)" }
+
     private init(_ figures: RateFigures) {
         let limit = figures.limit
         self.init(
             .rateLimited,
-            "The limit of the \(figures.subject.rawValue) is \(limit.requests) requests in \(limit.seconds) s, "
+            "\(Self.limit(of: figures.subject)) is \(limit.requests) requests in \(limit.seconds) s, "
                 + "\(limit.burst) at once.",
             retryAfter: figures.retryAfterSeconds)
         headers.append(figures)

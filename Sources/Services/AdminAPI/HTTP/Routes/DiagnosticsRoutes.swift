@@ -12,12 +12,16 @@ extension AdminRoute {
 
 extension NodeDiagnosis: AdminDocument {
     var json: JSONValue {
-        let faults: [JSONValue] = faults.map {
-            ["kind": .string($0.kind), "message": .string($0.message), "advice": .string($0.advice)]
+        func list(_ findings: [Finding]) -> JSONValue {
+            .array(
+                findings.map {
+                    ["kind": .string($0.kind), "message": .string($0.message), "advice": .string($0.advice)]
+                })
         }
         return [
             "id": .string(String(id)), "name": .string(name), "state": .string(state.rawValue),
-            "uptime_seconds": uptimeSeconds.map { .integer($0) } ?? .null, "faults": .array(faults),
+            "uptime_seconds": uptimeSeconds.map { .integer($0) } ?? .null, "faults": list(faults),
+            "warnings": list(warnings),
         ]
     }
 }

@@ -31,7 +31,7 @@ final class LogGuard: Service {
         context.checks.add { [weak self] in self?.fault.withLock { $0 }.map { [$0] } ?? [] }
         // A log that recovery refuses must not be remembered as the right one.
         try? await cancelWhenGracefulShutdown { [node] in
-            while await node.readiness() != .ready { try await Task.sleep(for: .milliseconds(10)) }
+            while await node.readiness().isStarting { try await Task.sleep(for: .milliseconds(10)) }
         }
         if Task.isCancelled || Task.isShuttingDownGracefully { return }
         // The job repeats and reports a failure.

@@ -22,6 +22,15 @@ import Webhooks
 extension OpenNode {
     var share: JobShare.Source { { [node, jobShares] in await jobShares.share(of: node) } }
 
+    /// The share of the jobs that act on the outside world. It is empty while the node shouldn't serve.
+    var deliveryShare: JobShare.Source {
+        { [share, node] in
+            let own = await share()
+            if own.isEmpty { return own }
+            return await node.standing.mayDeliver() ? await share() : .none
+        }
+    }
+
     /// Whether this node is the coordinator.
     var isResponsible: @Sendable () async -> Bool {
         let (node, isAlone) = (node, peers == nil)
@@ -147,7 +156,7 @@ extension OpenNode {
                 leaderboards: service, names: names, rules: webhookRules,
                 client: CurlHTTPClient(.thirdParties(trust: trust)),
                 trace: { await traces.context(of: $0) }, clock: SystemClock(),
-                share: share, logger: context.logger)
+                share: deliveryShare, logger: context.logger)
             sender.warn = { [warnings] in try await warnings?.post($0) }
             sender.reportAttempts(to: webhookHealth)
             return sender
@@ -161,7 +170,10 @@ extension OpenNode {
         let runSender = RunSender(
             sender, service: service, logger: context.logger,
             backlogs: {
-                await node.ownRunBacklogs().filter { directory.openProject($0.backlog.leaderboard.project) != nil }
+                guard await node.standing.mayDeliver() else { return [] }
+                return await node.ownRunBacklogs().filter {
+                    directory.openProject($0.backlog.leaderboard.project) != nil
+                }
             },
             dueWork: { await node.pendingDueWork(of: $0) },
             // An older database may name a verifier that was deleted because it can't be trusted.
@@ -222,7 +234,7 @@ extension OpenNode {
         step: @escaping @Sendable (inout State) async throws -> Void
     ) -> PeriodicJob<State> {
         let isDue: @Sendable () async -> Bool = { [node, share] in
-            if case .starting = await node.readiness() { return false }
+            if await node.readiness().isStarting { return false }
             let own = await share()
             return isSpread ? !own.isEmpty : own.isCoordinator
         }

@@ -4,6 +4,7 @@ import CurlClients
 import Jobs
 import Leaderboards
 import NodeCalls
+import NodeRuntime
 import NodeSettings
 import NodeStorage
 import ServiceLifecycle
@@ -18,7 +19,7 @@ extension OpenNode {
         if let key = settings.stripeSecretKey, let secret = settings.stripeWebhookSecret {
             hooks.provider = Stripe(
                 origin: settings.stripeURL, secretKey: key, webhookSecret: secret,
-                http: CurlHTTPClient(.init(trust: trust)))
+                http: StandingClient(base: CurlHTTPClient(.init(trust: trust)), standing: node.standing))
         }
         hooks.dashboardURL = dashboardURL
         hooks.mail = { [warnings] in try await warnings?.send(id: $0, to: $1, subject: $2, text: $3) }
@@ -56,9 +57,9 @@ extension OpenNode {
             store: control.store, billing: control.store, pepper: try context.directory.pepper(context.settings),
             hooks: hooks, clock: { SystemClock().now() }, random: DataDirectory.randomBytes)
         let bulkhead = Bulkhead("subscription maintenance", logger: context.logger)
-        let (start, share, isCopy) = (administration.clock(), share, context.settings.isCopy)
+        let (start, share, isCopy) = (administration.clock(), deliveryShare, context.settings.isCopy)
         let (health, provider) = (PaymentFaults(), hooks.payments.provider)
-        context.checks.add { await share().isEmpty ? [] : health.faults }
+        context.checks.add { [own = self.share] in await own().isEmpty ? [] : health.faults }
         let job = PeriodicJob(
             "subscription maintenance", every: .seconds(1), state: SubscriptionRounds(), logger: context.logger,
             when: { await !share().isEmpty }

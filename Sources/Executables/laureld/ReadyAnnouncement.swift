@@ -35,21 +35,23 @@ struct ReadyAnnouncement: Service, CustomStringConvertible {
     func run() async {
         await cancelWhenGracefulShutdown {
             while (try? await Task.sleep(for: .milliseconds(10))) != nil {
-                guard listeners.count == serverCount, await service.readiness() == .ready else { continue }
-                return announce()
+                let standing = await service.readiness()
+                guard listeners.count == serverCount, standing == .ready || standing.isSuperseded else { continue }
+                return announce(standing)
             }
         }
         // A service that ends stops the node.
         try? await gracefulShutdown()
     }
 
-    private func announce() {
+    /// systemd would restart a replaced node for ever if it got no word.
+    private func announce(_ standing: Readiness) {
         if let socket = ProcessInfo.processInfo.environment["NOTIFY_SOCKET"], !socket.isEmpty,
             let reason = ServiceManager.reportReadiness(to: socket)
         {
             console.say("Can't notify the service manager at \(socket) that Laurel is ready: \(reason)")
         }
         whenReady()
-        console.say("Laurel is ready.")
+        console.say(standing == .ready ? "Laurel is ready." : "Laurel has started, but is \(standing.text).")
     }
 }

@@ -13,6 +13,7 @@ package struct JobShare: Equatable, Sendable {
     private let ownedShards: Set<Int>
 
     package static let all = JobShare(owning: [0], in: nil)
+    package static let none = JobShare(owning: [], in: nil)
 
     package init(owning shards: Set<Int>, in layout: ShardLayout?) { (ownedShards, self.layout) = (shards, layout) }
 

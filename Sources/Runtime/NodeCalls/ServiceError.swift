@@ -21,6 +21,8 @@ package enum ServiceError: Error, Sendable, Hashable, CustomStringConvertible {
     package static let stopping = ServiceError.unavailable(stoppingReason, retryAfter: 2)
     package static let stoppingReason = "the node is stopping"
 
+    package static let starting = ServiceError.unavailable("the node is starting", retryAfter: 1)
+
     /// The shard has other keys than the caller thinks. Nothing changed; ask again with a newer layout.
     package static let divided = ServiceError.unavailable("the shard is being divided", retryAfter: 1)
     /// Nothing changed; ask again when the new home is known.
@@ -78,10 +80,16 @@ extension ServiceError {
     }
 }
 
-/// Whether a node serves requests.
+/// A node's standing: whether clients should use it, and if not, why. See `NodeStanding`.
 package enum Readiness: Sendable, Hashable {
     case starting(String)
     case ready
+    /// The other nodes may be serving, but this one can't work with them.
+    case cutOff(String)
+    /// Another installation has been restored from this one's backup, and has taken its place.
+    case replaced(String)
+    /// It is a copy of a node that is still running.
+    case duplicate(String)
     case stopping
     case failed(String)
 }
@@ -92,8 +100,21 @@ extension Readiness {
         switch self {
         case .ready: "ready"
         case .starting(let what): "starting: \(what)"
+        case .cutOff(let reason): "cut off: \(reason)"
+        case .replaced(let reason): "replaced: \(reason)"
+        case .duplicate(let reason): "a duplicate: \(reason)"
         case .stopping: "stopping"
         case .failed(let reason): "failed: \(reason)"
         }
     }
+
+    /// Whether another installation decides who wins. A prize that was claimed here could be claimed there again.
+    package var isSuperseded: Bool {
+        switch self {
+        case .replaced, .duplicate: true
+        case .starting, .ready, .cutOff, .stopping, .failed: false
+        }
+    }
+
+    package var isStarting: Bool { if case .starting = self { true } else { false } }
 }

@@ -67,7 +67,8 @@ package final class Node: Service, Sendable {
             configuration: configuration, table: ShardTable(configuredCount: configuration.shardCount), clock: clock,
             log: log,
             ownership: cluster.map { SharedOwnership($0, store: store, me: NodeID(configuration.node)) }, store: store,
-            threads: NIOThreadPool(numberOfThreads: 2), quotas: QuotaUsage(limits), logger: logger,
+            threads: NIOThreadPool(numberOfThreads: 2), quotas: QuotaUsage(limits),
+            standing: NodeStanding(clock: clock, logger: logger), logger: logger,
             fail: { failed.yield($0) },
             inBackground: background.run)
         jointQueue = JointQueue(environment, eventLoops: eventLoops)
@@ -104,6 +105,7 @@ package final class Node: Service, Sendable {
         let housekeeping = Housekeeping(environment: environment, feed: feed)
         await housekeeping.countUsage(of: shards, at: shards.inspect { $0.usageStamp })
         state.withLock { $0.keeper = keeper }
+        environment.ownership?.revision.ofMembers = cluster?.membership.members().commonRevision
         setReadiness(.ready)
         try await withThrowingTaskGroup(of: Void.self) { group in
             for shard in shards { group.addTask { await shard.run() } }
@@ -188,7 +190,12 @@ package final class Node: Service, Sendable {
     /// Lets this node ask others for checkpoints.
     package func use(_ links: any PeerLinks) { environment.ownership?.exchange.use(links) }
 
-    package func readiness() async -> Readiness { state.withLock { $0.readiness } }
+    package var standing: NodeStanding { environment.standing }
+
+    package func readiness() async -> Readiness {
+        let phase = state.withLock { $0.readiness }
+        return phase == .ready ? standing.readiness : phase
+    }
 
     /// Whether this node does what one node of a cluster does for all: the owner of the first shard does.
     package func ownsFirstShard() async -> Bool { await (try? shards().first)?.role == .owner }
@@ -214,7 +221,7 @@ package final class Node: Service, Sendable {
         let (shards, readiness) = (environment.table.all, state.withLock { $0.readiness })
         switch readiness {
         case .ready where !shards.isEmpty: return shards
-        case .starting, .ready: throw .unavailable("the node is starting", retryAfter: 1)
+        case .starting, .ready, .cutOff, .replaced, .duplicate: throw .starting
         case .stopping: throw .stopping
         case .failed(let reason): throw .unavailable(reason, retryAfter: 5)
         }

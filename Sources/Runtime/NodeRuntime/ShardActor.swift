@@ -302,6 +302,7 @@ struct ShardEnvironment: Sendable {
     /// Threads for large leaderboards, behind which all other loads and checkpoints would wait for seconds.
     let loadingThreads = NIOThreadPool(numberOfThreads: 2)
     let quotas: QuotaUsage
+    let standing: NodeStanding
     let logger: Logger
     /// Called when a shard can't go on. Ends the node.
     let fail: @Sendable (String) -> Void

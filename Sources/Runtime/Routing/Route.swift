@@ -65,8 +65,8 @@ struct Route: Sendable {
             hopCount += 1
             sendCount += 1
             return .node(owner)
-        // This node is starting or stopping: the client should ask another.
-        case .unavailable where node == nil: return .fail(error)
+        // The client should ask another node. But a restart can be over before a load balancer has noticed it.
+        case .unavailable where node == nil && error != .starting: return .fail(error)
         case .unavailable: return wait(or: error, at: now, spread, forOwner: true)
         default: return wait(or: error, at: now, spread)
         }

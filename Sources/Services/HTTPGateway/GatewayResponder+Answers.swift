@@ -138,6 +138,12 @@ extension GatewayResponder {
         }
     }
 
+    /// The installation that has taken this one's place would pay the prize again.
+    func requireAuthorityOverPrizes() async throws {
+        let standing = await service.readiness()
+        if standing.isSuperseded { throw Problem(.unavailable, "The node is \(standing.text).", retryAfter: 5) }
+    }
+
     func healthz() throws -> Response {
         try requireProgress()
         return answer { $0.member("status", "ok") }
@@ -145,11 +151,13 @@ extension GatewayResponder {
 
     func readyz() async throws -> Response {
         try requireProgress()
-        switch await service.readiness() {
+        let standing = await service.readiness()
+        switch standing {
         case .ready:
             return answer { $0.member("status", "ready") }
         case .starting(let progress): throw Problem(.unavailable, "The node is starting: \(progress)", retryAfter: 1)
-        case .stopping: throw Problem(.unavailable, "The node is stopping.", retryAfter: 5)
+        case .cutOff, .replaced, .duplicate, .stopping:
+            throw Problem(.unavailable, "The node is \(standing.text).", retryAfter: 5)
         case .failed(let reason): throw Problem(.unavailable, "The node has failed: \(reason)", retryAfter: 30)
         }
     }

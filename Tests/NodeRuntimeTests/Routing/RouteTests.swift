@@ -100,6 +100,7 @@ struct RouteTests {
         var route = route()
         #expect(route.step(after: stopping, from: 2, at: .zero, spread: 0) == .wait(.milliseconds(10)))
         #expect(route.step(after: stopping, from: nil, at: .zero, spread: 0) == .fail(stopping))
+        #expect(route.step(after: .starting, from: nil, at: .zero, spread: 0) != .fail(.starting))
     }
 
     @Test("The budget for what is sent again is bounded, and grows with what is sent at all")

@@ -81,9 +81,11 @@ extension ShardEnvironment {
         _ store: any CheckpointStore, log: any CommitLog = NoStorage(),
         _ configuration: NodeConfiguration = NodeConfiguration()
     ) -> ShardEnvironment {
-        ShardEnvironment(
+        let logger = Logger(label: "offline")
+        return ShardEnvironment(
             configuration: configuration, table: ShardTable(configuredCount: configuration.shardCount),
             clock: SystemClock(), log: log, store: store, threads: NIOThreadPool(numberOfThreads: 1),
-            quotas: QuotaUsage(nil), logger: Logger(label: "offline"), fail: { _ in }, inBackground: { _ in false })
+            quotas: QuotaUsage(nil), standing: NodeStanding(clock: SystemClock(), logger: logger), logger: logger,
+            fail: { _ in }, inBackground: { _ in false })
     }
 }

@@ -10,6 +10,9 @@ extension Node {
     /// The cluster's nodes as gossip knows them. Empty for a standalone node.
     package var knownMembers: [ClusterMember] { cluster?.membership.members() ?? [] }
 
+    /// False while the node starts.
+    package func reachesLog() async -> Bool { await keeper?.reachesAllLogs ?? false }
+
     package func faults() async -> [Fault] {
         let shards: [ShardActor]
         do throws(ServiceError) { shards = try self.shards() } catch {
@@ -19,7 +22,7 @@ extension Node {
         // Shards share their disk and their log, so one example of each kind is enough.
         var kinds = Set<Fault.Kind>()
         let found = await shards.inspect { $0.faults() }.joined().filter { kinds.insert($0.kind).inserted }
-        return found + (await feedFaults())
+        return [standing.objection?.fault].compactMap(\.self) + found + (await feedFaults())
     }
 
     private func feedFaults() async -> [Fault] {

@@ -61,6 +61,8 @@ struct KeptShard {
         case lookAgain
         /// Hand the shard over if the node owns it, and drop it from memory.
         case vacate
+        /// Leave the shard to any other node, because this one shouldn't serve.
+        case release
         /// Nothing hinders: do what `ShardWatch` says.
         case proceed(ShardWatch.Step)
     }

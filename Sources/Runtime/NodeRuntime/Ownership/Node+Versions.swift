@@ -6,7 +6,7 @@ final class ClusterRevision: Sendable {
     private let stored = Atomic(-1)
     fileprivate let hasOlderRegions = Atomic(false)
 
-    /// That of this region's running nodes, as of the `ShardKeeper`'s last step. Nil before its first.
+    /// That of this region's running nodes, as of the `ShardKeeper`'s last step. Nil while the node starts.
     var ofMembers: Int? {
         get {
             let revision = stored.load(ordering: .relaxed)
@@ -15,15 +15,18 @@ final class ClusterRevision: Sendable {
         set { stored.store(newValue ?? -1, ordering: .relaxed) }
     }
 
-    var value: Int {
-        let own = ofMembers ?? LogRevision.oldestSupported
-        return hasOlderRegions.load(ordering: .relaxed) ? min(own, LogRevision.oldestSupported) : own
+    var value: Int { value(ofMembers: ofMembers ?? LogRevision.oldestSupported) }
+
+    fileprivate func value(ofMembers own: Int) -> Int {
+        hasOlderRegions.load(ordering: .relaxed) ? min(own, LogRevision.oldestSupported) : own
     }
 }
 
 extension Node {
     package func clusterSupports(revision: Int) -> Bool {
-        revision <= environment.ownership?.revision.value ?? LogRevision.current
+        guard let known = environment.ownership?.revision else { return revision <= LogRevision.current }
+        // A starting node must not refuse for good what its cluster supports.
+        return revision <= known.value(ofMembers: known.ofMembers ?? knownMembers.commonRevision)
     }
 
     /// The latest `LogRevision` that this region's nodes read, whatever its mirrors do. Nil while the node starts.

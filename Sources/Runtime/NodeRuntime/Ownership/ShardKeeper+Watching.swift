@@ -58,7 +58,9 @@ extension ShardKeeper {
                 completeness[place].ended(at: end.last, as: askedAt - end.age)
                 // The owners have waited as long, and have told other nodes that they are cut off.
                 if !reachesLog(place) { lostSight(of: place) }
-                heardAt[place] = now
+                // A leader that has lost its majority goes on answering for several seconds.
+                let silence = cluster.isMirror ? .zero : max(.zero, end.age - Self.usualEndAgeMax)
+                heardAt[place] = max(heardAt[place], now - silence)
             } else {
                 lostSight(of: place)
             }
@@ -67,9 +69,12 @@ extension ShardKeeper {
     }
 
     private static let askingInterval: Duration = .milliseconds(500)
+    private static let usualEndAgeMax: Duration = .seconds(2)
 
     /// Whether a log has answered lately. If not, this node tells the others, which may then claim its shards.
     func reachesLog(_ place: Int) -> Bool { now - heardAt[place] < cluster.terms.grace }
+
+    var reachesAllLogs: Bool { cluster.logs.indices.allSatisfy(reachesLog) }
 
     /// Whether a log is late with its answer. When it falls silent for all nodes, this holds on each of them before
     /// `reachesLog` ends on any, although they ask at different moments.

@@ -140,6 +140,7 @@ actor ShardKeeper {
                 var notes: [ShardNote] = []
                 var wishes: [ShardID: HeirWatch.Wish] = [:]
                 let states = await attend(view)
+                let ownsShards = environment.standing.ownsShards
                 round?.end(leaving: pendingPlacement(states, view, orders.placement))
                 for case (let shard, let state?) in zip(shards, states) {
                     await react(to: state, of: shard, view)
@@ -155,6 +156,9 @@ actor ShardKeeper {
                         select(shard.id, false)
                     }
                     switch kept[shard.id].next(as: state.role, isStopping: isDraining, at: now, wanted) {
+                    case _ where !ownsShards && state.role == .owner:
+                        busy.insert(shard.id)
+                        group.addTask { await self.perform(.release, shard) }
                     case .wait: break
                     case .proceed(.handOver(let heir)):
                         wishes[shard.id] = HeirWatch.Wish(heir: heir, number: state.note?.point.number ?? 0)
@@ -171,7 +175,7 @@ actor ShardKeeper {
                 watchOwners(view)
                 for pace in environment.ownership?.lanes.paces ?? [] { pace.expire(at: now) }
                 if !notes.isEmpty { cluster.membership.publish(notes) }
-                cluster.membership.tell(reachesLog: cluster.logs.indices.allSatisfy(reachesLog))
+                cluster.membership.tell(reachesLog: ownsShards && reachesAllLogs)
                 try? await environment.clock.sleep(atMost: view.expectsFailover ? Self.interval / 4 : Self.interval)
             }
         }
@@ -243,7 +247,7 @@ actor ShardKeeper {
         if cluster.isMirror {
             return state.role == .vacant ? .follow : state.isBehind ? .catchUp : .wait
         }
-        return kept[id].watch.step(
+        let step = kept[id].watch.step(
             as: state.role,
             among: ShardWatch.Surroundings(
                 me: me, incarnation: environment.configuration.incarnation, target: table.owner(of: id),
@@ -255,6 +259,7 @@ actor ShardKeeper {
                 lease: kept[id].watch.last.flatMap { view.leases[$0.node] }, awaitsLog: awaitsLog(group(of: id)),
                 suspectedAt: owner(of: id).flatMap { suspectedAt[$0] } ?? now, standing: view.standing(of:)),
             at: now)
+        return step.isClaim && !environment.standing.ownsShards ? .wait : step
     }
 
     /// Whether this node should follow a shard. That depends on the owner as long as it is alive, so that nobody stops
@@ -331,6 +336,7 @@ actor ShardKeeper {
         case .forget: await forget(shard)
         case .lookAgain: await lookAgain(at: shard)
         case .vacate: await vacate(shard)
+        case .release: _ = await shard.handOver(to: nil)
         case .proceed(let step): await proceed(step, shard)
         }
     }

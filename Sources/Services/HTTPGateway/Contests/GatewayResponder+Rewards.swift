@@ -69,6 +69,7 @@ extension GatewayResponder {
     func claim(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
         let board = try rewardedBoard(query, season: query.seasonID())
         let requestKey = try idempotencyKey(inquiry.request.headers).map { Array($0.utf8) }
+        try await requireAuthorityOverPrizes()
         let found = try await service.apply(
             ClaimRequest(inquiry.key(match), board, user: player(inquiry, match), requestKey: requestKey))
         return answer(at: found.position) {

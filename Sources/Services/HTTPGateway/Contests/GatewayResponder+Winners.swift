@@ -78,6 +78,7 @@ extension GatewayResponder {
             throw Problem(
                 .missingField, at: "Idempotency-Key", "Send this header, so that a retry returns the same prizes.")
         }
+        try await requireAuthorityOverPrizes()
         let found = try await finalPrizes(of: user, in: key, season)
         switch found.value.state {
         case .running, .ended: throw Problem(Refusal.objection(.seasonNotFinal))

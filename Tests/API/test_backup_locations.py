@@ -11,6 +11,7 @@ from fixtures.restores import passed_moment
 from fixtures.shipping import Shipping, header
 from laureld import REPOSITORY, SMALL_SEGMENTS, Document, Laureld, on_free_ports
 from processes import run
+from servers import probe
 from waiting import eventually
 
 SECOND = "another node was writing"
@@ -38,6 +39,13 @@ class Location(Shipping):
 
 
 class Writers(Location):
+    def come_back(self) -> None:
+        """Starts the original, which finds that it was replaced."""
+        self.servers.launch("node-0", *self.servers.arguments(0))
+        eventually(lambda: probe(self.servers.admin))
+        self.await_problem(SECOND)
+        self.assertEqual(probe(self.servers.ports[0]), b"503")
+
     def test_a_copy_stays_out_until_it_is_told_to_take_over(self) -> None:
         self.start()
         self.await_idle()
@@ -47,11 +55,16 @@ class Writers(Location):
         self.assertEqual(self.status()["state"], "ok")
         self.servers.stop(signal.SIGTERM)
         copy.stop()
-        copy = self.start_other("backup-retention=1s")
+        copy = Laureld(self.folder, "shards=4", SMALL_SEGMENTS, *on_free_ports("http", "admin"), "backup-retention=1s",
+                       environment=self.servers.environment)
+        self.addCleanup(copy.kill)
+        copy.line("Laurel has started, but is a duplicate")
+        self.assertEqual(probe(copy.port()), b"503")
         self.await_problem(SECOND, copy)
         self.assertEqual(self.files("000002/log/*/*"), [])
         (copy.data / "backup-refused").unlink()
         first = eventually(lambda: self.files("bases/000002-*"))[0]
+        self.assertEqual(probe(copy.port()), b"200")
         eventually(lambda: not first.exists())
         self.assertEqual(self.files("bases/000001-*"), bases)
 
@@ -65,19 +78,21 @@ class Writers(Location):
         self.await_problem(SECOND, self.start_other())
         self.assertEqual(len({header(file)["state"]["writer"] for file in self.files("log/*/*")}), 1)
 
-    def test_a_restore_does_not_choose_between_a_frozen_node_and_its_successor(self) -> None:
+    def test_a_frozen_node_gives_way_to_its_successor(self) -> None:
         self.start()
         self.await_idle()
         self.servers.processes["node-0"].send_signal(signal.SIGSTOP)
         copy = self.start_other(f"restore-from={self.archive}")
         eventually(lambda: self.files("bases/000002-*"))
         self.servers.processes["node-0"].send_signal(signal.SIGCONT)
-        self.ship("thawed")
-        self.await_problem("has written timeline 2")
-        self.await_problem(SECOND, copy)
-        self.assertIn("written at the same time", self.refusal())
+        self.score("thawed")
+        self.await_problem(SECOND)
+        self.assertEqual((probe(self.servers.ports[0]), probe(copy.port())), (b"503", b"200"))
+        self.await_problem("timeline 1 came back", copy)
+        self.assertIn("--timeline", self.refusal())
         self.laurel("backup", "verify", self.archive, "--timeline", "1")
-        self.servers.restart()
+        copy.stop()
+        (self.servers.data(0) / "backup-refused").unlink()
         eventually(lambda: self.files("bases/000003-*"))
         self.await_ok()
         self.servers.stop(signal.SIGTERM)
@@ -89,8 +104,7 @@ class Writers(Location):
         self.servers.stop(signal.SIGTERM)
         copy = self.start_other(f"restore-from={self.archive}")
         eventually(lambda: self.files("bases/000002-*"))
-        self.servers.start()
-        self.await_problem(SECOND)
+        self.come_back()
         self.score("returned")
         self.assertIn("timeline 1 came back", self.refusal())
         self.await_problem("timeline 1 came back", copy)
@@ -101,19 +115,20 @@ class Writers(Location):
         self.servers.stop(signal.SIGTERM)
         self.restore()
 
-    def test_a_node_that_returns_after_its_successor_has_stopped_names_the_successors_timeline(self) -> None:
+    def test_a_node_that_returns_after_its_successor_has_stopped_stays_out(self) -> None:
         self.start()
         self.await_idle()
         self.servers.stop(signal.SIGKILL)
         successor = self.start_other(f"restore-from={self.archive}")
         eventually(lambda: self.files("bases/000002-*"))
         successor.stop()
+        self.come_back()
+        self.assertEqual(self.files("000003/*/*/*"), [])
+        self.assertIn("timeline 1 came back", self.refusal())
+        self.servers.stop(signal.SIGTERM)
+        (self.servers.data(0) / "backup-refused").unlink()
         self.servers.start()
         eventually(lambda: self.files("bases/000003-*"))
-        self.assertIn("timeline 2 has writes", self.refusal())
-        self.await_problem("timeline 2 has writes")
-        self.files("probes/disputed-3")[0].unlink()
-        self.servers.restart()
         self.await_ok()
         self.servers.stop(signal.SIGTERM)
         self.restore()

@@ -28,7 +28,7 @@ package struct ArchiveBase: Sendable, Codable {
     package var byteCount: Int
     /// `TimelineState.byteCount` when it began.
     var logByteCount: Int
-    /// Only in an encrypted archive.
+    /// Only in an encrypted archive: the current pepper, followed by the retired ones.
     var pepper: [UInt8]?
     /// Set for the provisional base that protects a restored node until it has uploaded a full one.
     var inheritance: Inheritance?

@@ -31,12 +31,13 @@ package struct StartupRestore: Sendable {
         var (result, clusterCount) = (settings, Int?.none)
         let wasCopy = try CopyMarker.check(settings)
         if let location = settings.restoreLocation {
+            let loss = "If this disk is lost, the node goes back to"
+            if let time { result.cautions.append(("\(loss) \(time).", "Remove restore-at.")) }
+            if let timeline = settings.restoreTimeline {
+                result.cautions.append(("\(loss) timeline \(timeline).", "Remove restore-timeline."))
+            }
             if hasData {
                 say("restore-from is ignored, because \(path) has data.")
-                if let time { say("Remove restore-at: if this disk is lost, the node goes back to \(time).") }
-                if let timeline = settings.restoreTimeline {
-                    say("Remove restore-timeline: if this disk is lost, the node goes back to timeline \(timeline).")
-                }
             } else {
                 try DataDirectory.create(path)
             }
@@ -96,6 +97,10 @@ package struct StartupRestore: Sendable {
 
     private func restore(_ location: String) async throws {
         if location == settings.backup.location, time == nil, !settings.restoresAsCopy, try await isEmpty(location) {
+            if settings.requiresRestore {
+                throw StartError(
+                    "restore-required: \(location) has no backup. Mount its volume, or check the bucket and the path")
+            }
             return say("\(location) has no backup yet, so the node starts empty.")
         }
         say("Restoring \(location), because \(path) is empty.")

@@ -29,6 +29,9 @@ extension Setting {
             return text == "auto" || Int(text) ?? 0 > 0 ? nil : "is neither auto nor a timeline's number"
         },
         boolean(
+            "restore-required", \.requiresRestore, .cluster,
+            "Whether a node refuses to start empty if restore-from has no backup."),
+        boolean(
             "restore-as-copy", \.restoresAsCopy, .cluster,
             "Whether restore-from makes a copy, without webhooks, mail, payments and backups."),
     ]
@@ -43,7 +46,10 @@ extension Settings {
 
     var restoreProblems: [String] {
         guard restoreLocation == nil else { return [] }
-        let given = [("restore-at", restoreMilliseconds != nil), ("restore-timeline", restoreTimeline != nil)]
+        let given = [
+            ("restore-at", restoreMilliseconds != nil), ("restore-timeline", restoreTimeline != nil),
+            ("restore-required", requiresRestore),
+        ]
         return given.filter(\.1).map { "\($0.0): needs restore-from" }
     }
 

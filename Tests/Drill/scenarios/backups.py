@@ -18,7 +18,8 @@ def start_other(drill: Drill, location: Path) -> Laureld:
 def second_writer(drill: Drill) -> None:
     location = drill.directory / "backup"
     original = start_other(drill, location)
-    node = drill.start_node(f"backup={location}", f"restore-from={location}")
+    pepper = (original.data / "pepper").read_text().strip()
+    node = drill.start_node(f"backup={location}", f"restore-from={location}", f"pepper={pepper}")
     drill.expect("BackupFailing", doctor="another node was writing to this location")
     original.stop()
     (node.data / "backup-refused").unlink()

@@ -8,6 +8,7 @@ import NodeRuntime
 package import NodeSettings
 import ServiceLifecycle
 package import StoragePorts
+import Telemetry
 
 /// The continuous backup of a node or a cluster. It ships a round of changes every second, while `BaseKeeper` takes,
 /// verifies and expires bases on another thread. Requests never wait for either.
@@ -40,11 +41,25 @@ package struct BackupShipper: Service, CustomStringConvertible {
         let (byteCountMax, isFull) = (UInt64(settings.backup.logBytes), source.isDiskNearlyFull)
         source.node.shippingHold.limit { $0 <= byteCountMax && !isFull() }
         source.node.shippingHold.move(to: [.start])
-        if !archive.location.hasPrefix("s3://"),
-            Self.names(in: archive.location).starts(with: Self.names(in: settings.dataDirectory))
-        {
-            logger.warning("backup: \(archive.location) is inside the data directory, and would be lost with it")
+        source.node.standing.requireClearance()
+        if !source.isCluster { source.node.standing.note(RefusalMarker(archive, settings).objection, by: .backup) }
+    }
+
+    /// The mount may come or go at any time.
+    private func checkDisk() {
+        let location = archive.location
+        guard !location.hasPrefix("s3://") else { return }
+        let isInside = Self.names(in: location).starts(with: Self.names(in: settings.dataDirectory))
+        let disks = [location, settings.dataDirectory].map { path -> dev_t? in
+            var status = stat()
+            return stat(path, &status) == 0 ? status.st_dev : nil
         }
+        guard isInside || disks[0] != nil && disks[0] == disks[1] else { return RaisedFaults.clear(location) }
+        let place = isInside ? "inside the data directory" : "on the data directory's disk"
+        progress.logger.raise(
+            .warning(
+                .configuration, "The backup \(location) is \(place), and would be lost with it.",
+                advice: "Mount its volume, or set backup to another disk or a bucket."), of: location)
     }
 
     private static func names(in path: String) -> [String] {
@@ -80,6 +95,11 @@ package struct BackupShipper: Service, CustomStringConvertible {
                     }
                 }
             }
+            group.addTask {
+                await cancelWhenGracefulShutdown {
+                    while (try? await Task.sleep(for: NodeStanding.beatInterval)) != nil { source.node.standing.beat() }
+                }
+            }
             if source.isCluster { group.addTask { await cancelWhenGracefulShutdown { await shareStatus() } } }
             try await group.waitForAll()
         }
@@ -88,25 +108,34 @@ package struct BackupShipper: Service, CustomStringConvertible {
     private func shipContinuously(_ roundEnded: AsyncStream<Void>.Continuation) async -> Session {
         let fresh = Session(joining: TimelineJoining(archive, source, settings, progress))
         var session = fresh
+        var diskCheckAt = ContinuousClock.now
         while !Task.isCancelled {
             let begun = ContinuousClock.now
             session.pause = .seconds(1)
-            if case .starting = await source.node.readiness() {
+            if await source.node.readiness().isStarting {
                 session.pause = .milliseconds(100)
             } else if await source.isResponsible() {
                 if !session.isLeading { source.node.shippingHold.move(to: [.start]) }
                 session.isLeading = true
+                let readAt = source.node.clock.uptime()
                 await progress.attempt(ShippingProgress.shipping) { () -> Bool? in
                     try await ship(&session, isLast: false)
                     return session.writer == nil ? nil : true
                 }
+                if session.writer != nil { source.node.standing.clear(asOf: readAt) }
                 if session.writer != nil { roundEnded.yield() }
             } else {
                 if session.isLeading {
                     progress.update { ($0.end, $0.restorableTimeline, $0.problems) = (nil, nil, [:]) }
+                    source.node.standing.note(nil, by: .backup)
                 }
                 session = fresh
                 source.node.shippingHold.move(to: [])
+            }
+            if begun >= diskCheckAt {
+                checkDisk()
+                // The first round creates the directory.
+                if session.writer != nil { diskCheckAt = begun + .seconds(10) }
             }
             try? await Task.sleep(until: begun + session.pause)
         }
@@ -119,7 +148,7 @@ package struct BackupShipper: Service, CustomStringConvertible {
             guard session.writer != nil else { return }
             let ping = isLast ? session.ping : try await archive.lastPing()
             let isPinged = ping != session.ping || session.hasRival
-            if ping != session.ping { (session.ping, session.calmRoundCount) = (ping, session.calmRoundCount % 5) }
+            if ping != session.ping { (session.ping, session.calmRoundCount) = (ping, 0) }
             try await session.writer?.shipRound(isLast: isLast, isPinged: isPinged)
             session.joining.shipped = session.writer?.state
             if !isLast { try await inspectLocation(&session) }
@@ -142,6 +171,8 @@ package struct BackupShipper: Service, CustomStringConvertible {
         case .foreignArchive, .secondWriter:
             progress.leaveTimeline()
             source.node.shippingHold.move(to: [])
+            // Neither hides a successor that the standing doesn't know of.
+            source.node.standing.clear(asOf: source.node.clock.uptime())
             if case .foreignArchive = cause { session.pause = .seconds(10) }
         }
     }
@@ -161,7 +192,7 @@ package struct BackupShipper: Service, CustomStringConvertible {
             guard let rival else { return true }
             throw BackupError.refused(
                 "\(rival.source.name) has written timeline \(rival.timeline) there, so a restore needs --timeline. "
-                    + "Stop that node's backup, and then restart this node")
+                    + "Stop that node, and then restart this one")
         }
     }
 

@@ -1,4 +1,5 @@
 import BackupStorage
+import Cryptography
 import Logging
 import NodeRuntime
 import NodeSettings
@@ -115,6 +116,11 @@ struct BaseKeeper: Sendable {
             return settings.verifySeconds > 0 && (now - (base.check?.time ?? 0)) / 1000 >= settings.verifySeconds
         }
         if (now - base.time) / 1000 >= min(settings.intervalSeconds, settings.retentionSeconds) { return true }
+        // A restore needs the pepper of the newest keys.
+        if let stored = base.pepper, let own = source.pepper, !MAC.secret(stored.hexadecimal, matches: own.hexadecimal)
+        {
+            return true
+        }
         if bursts.outdates(baseBegunAt: base.begun, byteCount: base.byteCount) { return true }
         let isLogLong = end.byteCount - base.logByteCount > max(base.byteCount, 128 << 20)
         return now >= restsUntil && (isLogLong || end.historyGap ?? 0 >= base.segments.lowerBound)

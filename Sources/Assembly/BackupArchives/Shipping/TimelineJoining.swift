@@ -7,7 +7,8 @@ import StoragePorts
 
 /// Finds the timeline that a node's log continues, or begins one once no other node is writing.
 ///
-/// Only the latest timeline is joined. If two nodes come to write nevertheless, the one that wrote first goes on.
+/// Only the latest timeline is joined. If two nodes come to write nevertheless, the later one goes on: it has
+/// begun only because the other was silent, and the game has moved to it.
 struct TimelineJoining: Sendable {
     private let archive: BackupArchive
     private let source: ShippingSource
@@ -28,27 +29,28 @@ struct TimelineJoining: Sendable {
         self.source = source
         self.settings = settings
         self.progress = progress
-        marker = RefusalMarker(path: settings.dataDirectory + "/backup-refused", location: archive.location)
+        marker = RefusalMarker(archive, settings)
     }
 
     /// Returns nil while it waits for a sign of another writer.
     mutating func join(isLast: Bool) async throws -> TimelineState? {
         // In a cluster, another node may have taken the location over since the marker was set.
-        if isRefused || !source.isCluster, marker.isSet { throw ShippingBreak.secondWriter(marker) }
+        if isRefused || !source.isCluster, marker.isSet { try refuse() }
         let found = try await currentInstallation()
         guard let state = try await find(found, isLast: isLast) else { return nil }
         (installation, watch, isRefused, broken) = (found, WriterWatch(), false, nil)
         try marker.remove()
+        source.node.standing.note(nil, by: .backup)
         return state
     }
 
-    /// Returns a timeline that another node has begun since this one's. Throws if this node must stop writing.
+    /// Returns an earlier timeline that has grown beside this one. Throws if this node must stop writing.
     mutating func rival(of own: TimelineState) async throws -> TimelineState? {
         var rival: TimelineState?
         for (other, _) in try await archive.ends(except: own.timeline) {
             guard other.timeline > own.timeline || own.succession(of: other) == .overlaps else { continue }
             if source.isCluster, try await isOwn(other) { throw ShippingBreak.conflict }
-            if other.timeline < own.timeline { try giveWay(to: other) }
+            if other.timeline > own.timeline { try await giveWay(to: other, own: own.timeline) }
             rival = other
         }
         return rival
@@ -81,8 +83,12 @@ struct TimelineJoining: Sendable {
         if let latest, broken == nil, own?.state.hasRecords != true, try await hasLostData(of: latest) {
             throw ShippingBreak.foreignArchive
         }
-        isRefused = marker.isSet
-        if isRefused { throw ShippingBreak.secondWriter(marker) }
+        if marker.isSet { try refuse() }
+        // A restored cluster can have a name that was used before, whereas a restored node has a new number.
+        let former = source.isCluster ? own?.state : states.last { $0.source == source.name }
+        if let latest, try await isSuperseded(by: latest, former: former) {
+            try await giveWay(to: latest, own: former?.timeline)
+        }
         let others = states.filter { state in
             !(source.isCluster && state.timeline == own?.state.timeline)
                 && !states.contains { $0.writer == source.writer && $0.succession(of: state) == .follows }
@@ -114,9 +120,7 @@ struct TimelineJoining: Sendable {
         let open = states.filter { $0.writer != source.writer && ($0.isClosed != true || $0.source.cluster != nil) }
         switch watch.observe(open, during: readAt...ContinuousClock.now) {
         case .vacant: return true
-        case .taken(let other):
-            if let own, own < other.timeline { try await archive.dispute(other.timeline, for: own, because: .returned) }
-            try giveWay(to: other)
+        case .taken(let other): try await giveWay(to: other, own: own)
         case .undecided:
             do { try await archive.ping() } catch {
                 watch = WriterWatch()
@@ -126,10 +130,20 @@ struct TimelineJoining: Sendable {
         }
     }
 
-    private mutating func giveWay(to other: TimelineState) throws -> Never {
-        try marker.set()
-        (watch, shipped, isRefused) = (WriterWatch(), nil, true)
-        progress.logger.error("backup: \(other.source.name) is writing timeline \(other.timeline) at this location")
+    /// - Parameter own: the latest timeline that the log continues
+    private mutating func giveWay(to other: TimelineState, own: Int?) async throws -> Never {
+        let replaced = own.flatMap { $0 < other.timeline ? $0 : nil }
+        try marker.set(replaced == nil ? .duplicate : .replaced)
+        source.node.standing.note(marker.objection, by: .backup)
+        (watch, shipped) = (WriterWatch(), nil)
+        progress.logger.error("backup: \(other.source.name) has written timeline \(other.timeline) at this location")
+        if let replaced { try await archive.dispute(other.timeline, for: replaced, because: .returned) }
+        try refuse()
+    }
+
+    private mutating func refuse() throws -> Never {
+        isRefused = true
+        source.node.standing.note(marker.objection, by: .backup)
         throw ShippingBreak.secondWriter(marker)
     }
 
@@ -167,7 +181,7 @@ struct TimelineJoining: Sendable {
         return try await source.logs[0].hasLost(cursor)
     }
 
-    /// Whether another node has taken this one's place and stopped, without the two having met.
+    /// Whether another node has taken this one's place, without the two having met.
     private func isSuperseded(by state: TimelineState, former: TimelineState?) async throws -> Bool {
         guard let former, !state.source.isSame(as: source.name), state.succession(of: former) == .follows
         else { return false }
@@ -177,7 +191,7 @@ struct TimelineJoining: Sendable {
     /// - Parameters:
     ///   - latest: the end of the latest timeline that has a base
     ///   - own: the end of the latest timeline that the log continues
-    private func begin(
+    private mutating func begin(
         after earlier: [TimelineState], latest: TimelineState?, own: TimelineState?, _ installation: Installation
     ) async throws -> TimelineState {
         if let reason = try await source.node.logContradiction() {
@@ -211,12 +225,8 @@ struct TimelineJoining: Sendable {
             if parent != nil { start = ShippedLog.Cursor(position: await log.first()) }
             state.logs.append(start)
         }
-        if let latest {
-            // A restored cluster can have a name that was used before, whereas a restored node has a new number.
-            let former = source.isCluster ? own : earlier.last { $0.source == source.name }
-            var lacksWrites = try await isRolledBack(from: latest)
-            if !lacksWrites { lacksWrites = try await isSuperseded(by: latest, former: former) }
-            if lacksWrites { try await archive.dispute(number, for: latest.timeline, because: .rollback) }
+        if let latest, try await isRolledBack(from: latest) {
+            try await archive.dispute(number, for: latest.timeline, because: .rollback)
         }
         try await archive.append(ArchiveSegment(header: ArchiveSegment.Header(state: state)))
         progress.logger.info("backup: timeline \(number) begins in \(archive.location)")

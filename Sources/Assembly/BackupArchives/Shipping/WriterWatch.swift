@@ -1,5 +1,8 @@
 import BackupStorage
 import Foundation
+import NodeCalls
+import NodeRuntime
+import NodeSettings
 
 /// Tells a live writer from a dead one by whether its timeline grows while it is pinged.
 struct WriterWatch: Sendable {
@@ -44,14 +47,43 @@ struct WriterWatch: Sendable {
 
 /// A file that records that this node has run beside the location's writer.
 ///
-/// Without it, a copy would take the location over as soon as the original restarts or dies.
+/// Without it, a copy would take the location over as soon as the original restarts or dies. The file has the location
+/// and, unless 0.3.0 wrote it, a line with the reason.
 struct RefusalMarker: Sendable {
+    enum Reason: String {
+        /// The other node came later.
+        case replaced
+        case duplicate
+    }
+
     let path: String
     let location: String
 
-    var isSet: Bool { FileManager.default.contents(atPath: path) == Data(location.utf8) }
+    init(_ archive: BackupArchive, _ settings: Settings) {
+        (path, location) = (settings.dataDirectory + "/backup-refused", archive.location)
+    }
 
-    func set() throws { try Data(location.utf8).write(to: URL(fileURLWithPath: path)) }
+    private var lines: [Substring] {
+        String(decoding: FileManager.default.contents(atPath: path) ?? Data(), as: UTF8.self).split(separator: "\n")
+    }
+
+    var isSet: Bool { lines.first == location[...] }
+
+    var objection: NodeStanding.Objection? {
+        guard isSet, let reason = lines.last.flatMap({ Reason(rawValue: String($0)) }) else { return nil }
+        let takeOver =
+            "If this node has the data that counts, stop the other one, and delete \(path)."
+        return switch reason {
+        case .replaced:
+            .init(.replaced("a node that was restored from its backup has taken over"), advice: "Stop it. \(takeOver)")
+        case .duplicate:
+            .init(
+                .duplicate("it was started while the original was writing their backup"),
+                advice: "For a rehearsal, restore again with --as-copy. \(takeOver)")
+        }
+    }
+
+    func set(_ reason: Reason) throws { try Data("\(location)\n\(reason)".utf8).write(to: URL(fileURLWithPath: path)) }
 
     func remove() throws { if isSet { try FileManager.default.removeItem(atPath: path) } }
 }

@@ -67,6 +67,29 @@ extension RealServers {
             await log.close()
         }
 
+        @Test("If the leader loses its route to one replica, the server that has both routes takes the lead")
+        func brokenRoute() async throws {
+            let cluster = try await JetStreamCluster.relayed()
+            defer { cluster.stop() }
+            let log = try await cluster.open(cluster.options())
+            var writer = Writer(shard: 1)
+            try await writer.append([1], to: log)
+            try await cluster.waitUntilCurrent(log)
+            let leader = try #require(await cluster.leader(of: log))
+            let index = try #require(cluster.servers.firstIndex { $0.name == leader.name })
+            cluster.relays!.connect(index, to: (index + 1) % 3, false)
+            _ = try await eventually("the middle one leads", within: .seconds(90)) {
+                let server = try? await log.reader.leadership().server
+                return server == cluster.servers[(index + 2) % 3].name ? true : nil
+            }
+            try await writer.append([2], to: log)
+            let ends = [leader.name, cluster.servers[(index + 1) % 3].name].sorted()
+            _ = try await eventually("the route is named") {
+                await log.brokenLinks() == [.route(ends[0], ends[1])] ? true : nil
+            }
+            await log.close()
+        }
+
         @Test("The ends of more shards than a server tells at once are found")
         func manyShards() async throws {
             let cluster = try await sharedCluster.value

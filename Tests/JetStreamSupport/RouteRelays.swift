@@ -34,9 +34,11 @@ package final class RouteRelays: Sendable {
 
     /// Whether a server and the others reach each other.
     package func connect(_ server: Int, _ isConnected: Bool) {
-        for other in ports.indices where other != server {
-            proxies[server][other].accept(isConnected)
-            proxies[other][server].accept(isConnected)
-        }
+        for other in ports.indices where other != server { connect(server, to: other, isConnected) }
+    }
+
+    package func connect(_ server: Int, to other: Int, _ isConnected: Bool) {
+        proxies[server][other].accept(isConnected)
+        proxies[other][server].accept(isConnected)
     }
 }

@@ -31,6 +31,10 @@ package struct LogGroup: Hashable, Sendable {
     var signalSubject: String { prefix + "signal.appended" }
     /// For copies of claims and releases.
     var ownerSubject: String { prefix + "signal.owner" }
+    /// For nodes that can't call each other.
+    var reachSubject: String { prefix + "signal.reach" }
+    /// Nobody subscribes to it, which a live server reports at once.
+    var probeSubject: String { prefix + "signal.probe" }
 
     /// Nil if the subject isn't in this group.
     func shard(of subject: String) -> ShardID? {

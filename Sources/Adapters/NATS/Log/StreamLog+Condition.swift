@@ -37,10 +37,11 @@ extension JetStreamAPI.StreamInfo.Peer {
     private static let silenceMax = Duration.seconds(3)
     private static let lagMax: UInt64 = 1000
 
+    var answers: Bool { active.map { $0 > 0 && .nanoseconds($0) < Self.silenceMax } ?? false }
+
     /// JetStream's `current` is false whenever the other two replicas have committed the latest record first.
     var condition: LogCondition.Replica {
         let isOnline = offline != true
-        let answers = active.map { $0 > 0 && .nanoseconds($0) < Self.silenceMax } ?? false
         return LogCondition.Replica(
             name: name, isCurrent: isOnline && current == true,
             isCloseBehind: isOnline && answers && (1...Self.lagMax).contains(lag ?? 0))

@@ -40,6 +40,18 @@ extension StreamLog {
         }
     }
 
+    /// What nodes tell each other when their own links are broken. Any message may be missing.
+    package func listenForSignals(_ hear: @Sendable ([UInt8]) async -> Void) async {
+        for await message in replicas.main.subscribe(group.reachSubject) {
+            await hear(Array(message.payload.readableBytesView))
+        }
+    }
+
+    package func signal(_ bytes: [UInt8]) {
+        let request = Request(subject: group.reachSubject, payload: ByteBuffer(bytes: bytes), replies: .none)
+        replicas.main.send(request, as: replicas.main.makeRequestID()) { _ in }
+    }
+
     /// Broadcasts a committed claim or release, in the form of a reply to a direct get.
     func announce(_ record: EncodedRecord, at position: LogPosition) {
         let headers = MessageHeaders([

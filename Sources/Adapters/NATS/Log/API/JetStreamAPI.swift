@@ -7,6 +7,7 @@ enum JetStreamAPI {
     static let create = "$JS.API.STREAM.CREATE."
     static let info = "$JS.API.STREAM.INFO."
     static let purge = "$JS.API.STREAM.PURGE."
+    static let stepDown = "$JS.API.STREAM.LEADER.STEPDOWN."
     static let consumers = "$JS.API.CONSUMER.LIST."
     static let deleteConsumer = "$JS.API.CONSUMER.DELETE."
     static let get = "$JS.API.STREAM.MSG.GET."

@@ -60,6 +60,7 @@ extension LogReader {
         guard let age = cluster.leaderAge(ofReplicas: options.replicas.rawValue) else {
             return .failure(Trouble(reason: "the stream's leader has no contact with a majority"))
         }
+        if domain == nil { bridgeBrokenRoute(of: cluster, by: connection) }
         return .success(Leadership(state: state, age: age, byteCountMax: size, server: cluster.leader))
     }
 

@@ -16,6 +16,7 @@ final class ReplicaSet: Sendable {
         var isClosed = false
         var isSearching = false
         var nextSearch: ContinuousClock.Instant?
+        var nextBridging = ContinuousClock.now
         var versions: [ServerAddress: ServerVersion] = [:]
         var toLeader: NATSConnection?
         var avoidsLeaderUntil = ContinuousClock.now
@@ -41,12 +42,18 @@ final class ReplicaSet: Sendable {
     /// - Parameter name: of the server that leads the stream; nil if none does
     func note(leader name: String?) async {
         var found: NATSConnection?
-        if let name, let own = await main.server(), own.info.serverName != name {
-            for (_, connection) in ways(otherThan: own.address) {
-                if await connection.server()?.info.serverName == name { found = connection }
-            }
+        if let name, await main.server() != nil { found = await connection(to: name) }
+        state.withLock { $0.toLeader = .now < $0.avoidsLeaderUntil || found === main ? nil : found }
+    }
+
+    /// Nil unless that server is connected.
+    func connection(to name: String) async -> NATSConnection? {
+        let own = await main.server()
+        if own?.info.serverName == name { return main }
+        for (_, connection) in ways(otherThan: own?.address) where await connection.server()?.info.serverName == name {
+            return connection
         }
-        state.withLock { $0.toLeader = .now < $0.avoidsLeaderUntil ? nil : found }
+        return nil
     }
 
     /// Stops using `toLeader` for a while if this is that connection. The leader may be unreachable for this node alone.
@@ -85,6 +92,15 @@ final class ReplicaSet: Sendable {
             guard !state.isSearching, state.nextSearch.map({ $0 <= now }) ?? true else { return false }
             state.isSearching = true
             state.nextSearch = now + Self.searchInterval
+            return true
+        }
+    }
+
+    /// At most once a second.
+    func beginBridging() -> Bool {
+        state.withLock { state in
+            guard state.nextBridging <= .now else { return false }
+            state.nextBridging = .now + .seconds(1)
             return true
         }
     }

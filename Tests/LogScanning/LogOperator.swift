@@ -9,17 +9,20 @@ internal import TestSupport
 package struct LogOperator: Sendable {
     private let connection: NATSConnection
     private let cluster: String
+    private let servers: JetStreamCluster
 
+    /// - Parameter server: the one to connect to; nil for any
     package static func with<Value>(
-        _ servers: JetStreamCluster, cluster: String, _ body: (LogOperator) async throws -> Value
+        _ servers: JetStreamCluster, cluster: String, at server: NATSServer? = nil,
+        _ body: (LogOperator) async throws -> Value
     ) async throws -> Value {
-        var options = ClientOptions(servers: servers.addresses)
+        var options = ClientOptions(servers: server.map { [$0.address] } ?? servers.addresses)
         options.authentication = JetStreamCluster.user
         let connection = NATSConnection(options, logger: Logger(label: "operator") { _ in SwiftLogNoOpLogHandler() })
         _ = await connection.ready()
         let result: Result<Value, any Error>
         do {
-            result = .success(try await body(LogOperator(connection: connection, cluster: cluster)))
+            result = .success(try await body(LogOperator(connection: connection, cluster: cluster, servers: servers)))
         } catch {
             result = .failure(error)
         }
@@ -40,13 +43,19 @@ package struct LogOperator: Sendable {
     }
 
     /// Waits until every replica has everything.
+    ///
+    /// All servers are asked: a leader that wakes from a freeze without its routes still reports the past.
     package func waitUntilCurrent(_ group: Int) async throws {
         _ = try await eventually("all replicas are current", within: .seconds(60)) {
-            guard let cluster = try? await ask(Info.self, "INFO", group).cluster, cluster.leader?.isEmpty == false,
-                let replicas = cluster.replicas, replicas.count == 2
-            else { return nil as Bool? }
-            let areCurrent = replicas.allSatisfy { $0.current == true && $0.lag ?? 0 == 0 && $0.offline != true }
-            return areCurrent ? true : nil
+            var reports: [Info.Cluster?] = []
+            for server in servers.servers {
+                let report = try await Self.with(servers, cluster: cluster, at: server) {
+                    try? await $0.ask(Info.self, "INFO", group).cluster
+                }
+                reports.append(report)
+            }
+            let agree = Set(reports.map { $0?.leader }).count == 1
+            return agree && reports.contains { $0?.isCurrent == true } ? true : nil as Bool?
         }
     }
 
@@ -76,6 +85,11 @@ package struct LogOperator: Sendable {
         struct Cluster: Decodable {
             var leader: String?
             var replicas: [Replica]?
+
+            var isCurrent: Bool {
+                guard leader?.isEmpty == false, let replicas, replicas.count == 2 else { return false }
+                return replicas.allSatisfy { $0.current == true && $0.lag ?? 0 == 0 && $0.offline != true }
+            }
         }
         var state: State?
         var cluster: Cluster?

@@ -116,6 +116,17 @@ struct MembershipTests {
         #expect(subject.membership.incarnation == 7001)
     }
 
+    @Test("The later of two nodes with the same name falls silent")
+    func withdrawal() {
+        var subject = Subject()
+        for incarnation: UInt64 in [7000, 7002, 7004] {
+            subject.receive(.gossip, .alive(NodeID(1), incarnation: incarnation, Subject.description(9)))
+        }
+        #expect(subject.effects.last == .withdrew(original: Endpoint(ipv4: 9, port: 1)))
+        #expect(subject.membership.incarnation == 7003)
+        #expect(subject.membership.nextDeadline == .never)
+    }
+
     @Test(
         "A silent node is probed through others, then suspected, then dead; the next ping tells it about the suspicion"
     )

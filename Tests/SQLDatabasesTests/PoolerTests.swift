@@ -43,6 +43,18 @@ struct PoolerTests {
         await database.close()
     }
 
+    @Test func `A silent writer loses its locks before others give up on them`() async throws {
+        var configuration = try server.makeDatabase()
+        configuration.statementTimeout = .seconds(30)
+        let database = PostgresDatabase(configuration)
+        let limit = try await database.write { (connection) throws(SQLError) in
+            var row = try connection.run("SELECT current_setting('idle_in_transaction_session_timeout')")[0]
+            return try row.text()
+        }
+        #expect(limit == "24s")
+        await database.close()
+    }
+
     @Test func `A lookup uses its index even while the table is small`() throws {
         let connection = try PostgresConnection(try server.configuration(database: "postgres"))
         try connection.define("CREATE TEMPORARY TABLE few (id BIGINT PRIMARY KEY)")

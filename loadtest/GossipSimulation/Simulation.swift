@@ -205,7 +205,7 @@ package struct Simulation {
             observations.append(
                 Observation(time: now, observer: index, member: member, subject: Self.index(member.id)))
         case .learned(let piece): learned.append((index, piece))
-        case .duplicate, .refused: break
+        case .duplicate, .withdrew, .refused: break
         }
     }
 

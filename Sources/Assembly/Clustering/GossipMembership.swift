@@ -10,6 +10,14 @@ import Synchronization
 
 /// Translates between gossip and the runtime: the state of nodes one way, notes about shards the other.
 package final class GossipMembership: ClusterMembership, PeerDirectory, Service {
+    /// A node's answer to a call, which shows that it is alive even if its gossip is blocked.
+    package struct Voucher: Sendable {
+        let askedAt: Duration
+        let takesShards: Bool
+
+        package init(askedAt: Duration, takesShards: Bool) { (self.askedAt, self.takesShards) = (askedAt, takesShards) }
+    }
+
     private struct State {
         var view = ClusterView(profiles: [], standings: [:])
         /// The newest note of each shard that hasn't been published yet.
@@ -22,6 +30,12 @@ package final class GossipMembership: ClusterMembership, PeerDirectory, Service 
         /// Nil after it was published.
         var layout: ShardLayout?
         var watched: Set<NodeID> = []
+        var vouchers: [NodeID: Voucher] = [:]
+        /// Since when gossip has had doubts about each node.
+        var doubts: [NodeID: Duration] = [:]
+        var unheard: [NodeID] = []
+        /// The standings without the vouchers.
+        var gossiped: [NodeID: Standing] = [:]
     }
 
     let gossip: GossipService
@@ -66,6 +80,15 @@ package final class GossipMembership: ClusterMembership, PeerDirectory, Service 
 
     package func watch(_ owners: Set<NodeID>) { state.withLock { $0.watched = owners } }
 
+    /// - Parameter voucher: nil if the call has failed
+    package func vouch(for node: NodeID, _ voucher: Voucher?) { state.withLock { $0.vouchers[node] = voucher } }
+
+    /// The nodes that have answered calls for seconds, but not gossip.
+    package var unheardNodes: [NodeID] { state.withLock { $0.unheard } }
+
+    /// The address of the node that this one is a copy of, if it is.
+    package var originalAddress: String? { get async { await gossip.originalAddress } }
+
     /// Reads from gossip and publishes to it until it is stopped.
     package func run() async {
         try? await cancelWhenGracefulShutdown {
@@ -82,13 +105,11 @@ package final class GossipMembership: ClusterMembership, PeerDirectory, Service 
 
     /// Waits for 200 ms. If a fail-over is near, it returns as soon as a node's standing changes.
     private func rest() async throws {
-        let view = view()
+        let (view, seen) = state.withLock { ($0.view, $0.gossiped) }
         guard view.expectsFailover else { return try await SystemClock().sleep(atMost: .milliseconds(200)) }
         for _ in 0..<20 {
             try await Task.sleep(for: .milliseconds(10))
-            if await gossip.standings.contains(where: { $0.key != me && $0.value != view.standing(of: $0.key) }) {
-                return
-            }
+            if await gossip.standings.contains(where: { $0.key != me && $0.value != seen[$0.key] }) { return }
         }
     }
 
@@ -108,15 +129,38 @@ package final class GossipMembership: ClusterMembership, PeerDirectory, Service 
             cutOff: gossip.cutOff, expectsFailover: gossip.expectsFailover)
     }
 
+    /// The vouchers of the nodes that gossip doubts, if they are newer than the silence that caused the doubt.
+    private func vouchers(against known: Snapshot) -> [NodeID: Voucher] {
+        let (now, excused) = (SystemClock().uptime(), Set(known.cutOff.map(\.id)))
+        let doubted = known.members.filter {
+            $0.state != .left && !excused.contains($0.id) && (known.standings[$0.id] != .alive || $0.state != .alive)
+        }
+        return state.withLock { state in
+            let doubts = Dictionary(uniqueKeysWithValues: doubted.map { ($0.id, state.doubts[$0.id] ?? now) })
+            let valid = state.vouchers.filter { node, voucher in
+                doubts[node].map { voucher.askedAt > max($0 - .milliseconds(500), now - .seconds(3)) } ?? false
+            }
+            state.doubts = doubts
+            state.unheard = doubts.filter { valid[$0.key] != nil && now - $0.value > .seconds(2) }.keys.sorted()
+            return valid
+        }
+    }
+
     private func read() async {
         let known = await snapshot(of: gossip)
+        let vouchers = vouchers(against: known)
         var standings = known.standings
         standings[me] = .alive
         var leases: [NodeID: DeclaredLease] = [:]
         var addresses: [UInt64: PeerAddress] = [:]
         var members: [ClusterMember] = []
         var present: [UInt64] = []
-        for member in known.members {
+        var profiles = known.profiles
+        for var member in known.members {
+            if let voucher = vouchers[member.id] {
+                if !member.isPresent { profiles.append(member.description.profile(of: member.id)) }
+                (member.state, standings[member.id]) = (.alive, voucher.takesShards ? .alive : .suspect)
+            }
             members.append(ClusterMember(member.id, ClusterMember.State(member.state), member.description))
             // A node that gossip takes for dead may still own shards, so it can be asked.
             if member.state != .left { addresses[member.id.number] = PeerAddress(member.description) }
@@ -135,14 +179,15 @@ package final class GossipMembership: ClusterMembership, PeerDirectory, Service 
                     position: LogPosition(mark.sequence), number: mark.number,
                     hash: ChainHash(low: mark.hashLow, high: mark.hashHigh), epoch: mark.epoch))
         }
-        let profiles = known.profiles.filter { standings[$0.id] == .alive }
+        profiles = profiles.filter { standings[$0.id] == .alive }.sorted { $0.id < $1.id }
         if !members.contains(where: { $0.id == me }) { members += self.members().filter { $0.id == me } }
         members = members.sorted { $0.id < $1.id }
         present = present.sorted()
-        state.withLock { [standings, notes, addresses, members, present, leases] in
+        state.withLock { [standings, notes, addresses, members, present, leases, profiles] in
             $0.addresses = addresses
             $0.members = members
             $0.present = present
+            $0.gossiped = known.standings
             if !profiles.isEmpty { $0.view = ClusterView(profiles: profiles, standings: standings, notes: notes) }
             $0.view.leases = leases
             $0.view.cutOff = known.cutOff.filter { $0.id != me }.map { $0.description.profile(of: $0.id) }

@@ -111,6 +111,7 @@ enum Engine {
     ) throws -> PeerTransport? {
         guard case .shared(let cluster, let mirrors, _) = self else { return nil }
         return try PeerTransport(
-            context, node, jobs, cluster.membership, mirrors, redis: redis, gatekeeper: gatekeeper, history: history)
+            context, node, jobs, cluster.membership, cluster.logs[0], mirrors, redis: redis, gatekeeper: gatekeeper,
+            history: history)
     }
 }

@@ -2,9 +2,11 @@ package import Logging
 package import NIOCore
 package import NodeCalls
 internal import ServiceLifecycle
+internal import ShardModel
 internal import Synchronization
 
-/// The links to the other nodes, one connection each, as a service that closes them.
+/// The links to the other nodes, one connection each, as a service that closes them. A call to a node whose link is
+/// broken goes through a relay, if one is known.
 package final class NodeLinks: PeerLinks, Service {
     private let configuration: NodeLinkConfiguration
     private let directory: any PeerDirectory
@@ -14,6 +16,7 @@ package final class NodeLinks: PeerLinks, Service {
 
     private struct State {
         var links: [UInt64: PeerLink] = [:]
+        var relays: [UInt64: UInt64] = [:]
         var isStopped = false
     }
 
@@ -30,9 +33,17 @@ package final class NodeLinks: PeerLinks, Service {
     package func call(
         _ operation: PeerOperation, _ request: [UInt8], to node: UInt64, within time: Duration
     ) async throws(ServiceError) -> [UInt8] {
-        let link = try link(to: node)
-        return try await withCheckedContinuation { continuation in
-            link.begin(operation, request, within: time) { continuation.resume(returning: $0) }
+        try await call(operation, request, to: node, within: time, mayRelay: true)
+    }
+
+    package func call(
+        _ operation: PeerOperation, _ request: [UInt8], to node: UInt64, within time: Duration, mayRelay: Bool
+    ) async throws(ServiceError) -> [UInt8] {
+        try await withCheckedContinuation { continuation in
+            let answered: PeerAnswered = { continuation.resume(returning: $0) }
+            if !begin(operation, request, to: node, within: time, mayRelay: mayRelay, answered) {
+                answered(.failure(.stopping))
+            }
         }.get()
     }
 
@@ -40,21 +51,36 @@ package final class NodeLinks: PeerLinks, Service {
         _ operation: PeerOperation, _ request: [UInt8], to node: UInt64, within time: Duration,
         _ answered: @escaping PeerAnswered
     ) -> Bool {
-        guard let link = try? link(to: node) else { return false }
-        link.begin(operation, request, within: time, answered)
+        begin(operation, request, to: node, within: time, mayRelay: true, answered)
+    }
+
+    /// - Parameter relays: for each node that can't be called, the one that passes calls on
+    package func use(relays: [UInt64: UInt64]) { state.withLock { $0.relays = relays } }
+
+    private func begin(
+        _ operation: PeerOperation, _ request: [UInt8], to node: UInt64, within time: Duration, mayRelay: Bool,
+        _ answered: @escaping PeerAnswered
+    ) -> Bool {
+        guard let (link, isRelayed) = link(to: node, mayRelay: mayRelay) else { return false }
+        if isRelayed {
+            let call = RelayedCall(operation, request, to: node, within: time)
+            link.begin(RelayedCall.operation, call.encoded, within: time) { answered($0.flatMap(RelayedCall.answer)) }
+        } else {
+            link.begin(operation, request, within: time, answered)
+        }
         return true
     }
 
-    private func link(to node: UInt64) throws(ServiceError) -> PeerLink {
-        let link = state.withLock { state -> PeerLink? in
+    /// Nil once the links have stopped.
+    private func link(to node: UInt64, mayRelay: Bool) -> (link: PeerLink, isRelayed: Bool)? {
+        state.withLock { state in
             if state.isStopped { return nil }
-            if let link = state.links[node] { return link }
-            let link = PeerLink(to: node, configuration, directory, on: eventLoops.next(), logger: logger)
-            state.links[node] = link
-            return link
+            let next = mayRelay && !state.relays.isEmpty ? state.relays[node] ?? node : node
+            if let link = state.links[next] { return (link, next != node) }
+            let link = PeerLink(to: next, configuration, directory, on: eventLoops.next(), logger: logger)
+            state.links[next] = link
+            return (link, next != node)
         }
-        guard let link else { throw .stopping }
-        return link
     }
 
     /// Waits for the shutdown, then closes all links.

@@ -42,7 +42,10 @@ package final class PostgresDatabase: SQLDatabase {
         _ body: @escaping @Sendable (any SQLConnection) throws(SQLError) -> Value
     ) async throws(SQLError) -> Value {
         try await measuring(isWrite: true) { () throws(SQLError) in
-            try await transact("BEGIN", patience: configuration.statementTimeout, body)
+            // If this node is cut off, its locks must end before other nodes' statements time out waiting for them.
+            let idleMax = max(configuration.statementTimeout * 4 / 5, .seconds(4))
+            let begin = "BEGIN; SET LOCAL idle_in_transaction_session_timeout = \(idleMax.milliseconds)"
+            return try await transact(begin, patience: configuration.statementTimeout, body)
         }
     }
 

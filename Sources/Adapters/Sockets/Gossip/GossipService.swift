@@ -1,8 +1,10 @@
 package import ClusterTopology
+internal import Glibc
 package import Logging
 package import NIOCore
 internal import NIOPosix
 internal import ServiceLifecycle
+internal import Telemetry
 
 /// Gives a membership its socket and clock, and carries out its decisions.
 ///
@@ -29,6 +31,8 @@ package actor GossipService: Service {
     /// The earliest scheduled timer.
     private var timer = Instant.never
     private var isStopping = false
+    /// Set once this node has found that it is a copy of the one at this address.
+    package private(set) var originalAddress: String?
 
     /// Limit for bytes that wait to be sent.
     static let outboundBytesMax = 1 << 20
@@ -212,10 +216,14 @@ package actor GossipService: Service {
         case .send(let packet, let endpoint): send(packet, to: endpoint)
         // Asked for when needed: `members`, `pieces`.
         case .changed, .learned: break
-        case .duplicate(let node, let endpoint):
-            logger.error(
-                "another node uses this node's number; was its data directory copied?",
-                metadata: ["peer": "\(node)", "address": "\(endpoint.socketAddress)"])
+        case .duplicate(_, let endpoint):
+            let fault = Fault(
+                .configuration, "The node at \(Self.text(of: endpoint)) uses this node's number.",
+                advice: "Was a data directory copied? Stop the copy, and empty its directory.")
+            logger.raise(fault, of: "this node's number", for: .seconds(600))
+        case .withdrew(let original):
+            originalAddress = Self.text(of: original)
+            RaisedFaults.clear("this node's number")
         case .refused(let problem, let endpoint):
             // The sender has a valid key, so this is rare and worth a line.
             logger.debug(
@@ -224,11 +232,27 @@ package actor GossipService: Service {
         }
     }
 
+    private static func text(of endpoint: Endpoint) -> String {
+        "\(endpoint.socketAddress.ipAddress ?? "") port \(endpoint.port)"
+    }
+
     private func send(_ packet: [UInt8], to endpoint: Endpoint) {
         guard let channel, channel.isWritable else { return }
         let datagram = SealedDatagram.seal(packet, with: keys.sending, cluster: cluster)
+        if sendAtOnce(datagram, to: endpoint.socketAddress, on: channel) { return }
         channel.write(
             AddressedEnvelope(remoteAddress: endpoint.socketAddress, data: ByteBuffer(bytes: datagram)), promise: nil)
+    }
+
+    /// NIO closes the socket if a firewall or a missing route refuses one datagram, which would silence the node to all.
+    /// Returns false if the datagram must wait for room.
+    private func sendAtOnce(_ datagram: [UInt8], to address: SocketAddress, on channel: any Channel) -> Bool {
+        let isSettled = try? channel.pipeline.syncOperations.withUnsafeTransportIfAvailable(of: CInt.self) {
+            socket in
+            unsafe address.withSockAddr { unsafe sendto(socket, datagram, datagram.count, 0, $0, socklen_t($1)) } >= 0
+                || errno != EAGAIN
+        }
+        return isSettled ?? false
     }
 
     /// Timers that are no longer needed aren't cancelled, since an extra tick does nothing.

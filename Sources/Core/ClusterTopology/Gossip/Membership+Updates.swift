@@ -65,6 +65,12 @@ extension Membership {
         guard heard > incarnation || (heard == incarnation && description != self.description) else { return }
         if description.endpoint != self.description.endpoint {
             effects.append(.duplicate(of: id, at: description.endpoint))
+            // The remains of an earlier run at another address are refuted at once. Only a live node keeps answering.
+            if description.start < self.description.start { originalCount += 1 }
+            if originalCount == 3 {
+                hasLeft = true
+                return effects.append(.withdrew(original: description.endpoint))
+            }
         }
         raiseIncarnation(above: heard)
     }

@@ -33,6 +33,8 @@ package struct Membership: Sendable {
     /// A description to publish when `descriptionDue` comes.
     var pendingDescription: NodeDescription?
     var hasLeft = false
+    /// How often a node with this id and an earlier start has spoken up.
+    var originalCount = 0
 
     // The next time of each periodic action.
     var probeDue = Instant.never
@@ -91,6 +93,8 @@ package struct Membership: Sendable {
         case learned(Piece)
         /// Another node uses this node's id: a data directory was copied.
         case duplicate(of: NodeID, at: Endpoint)
+        /// This node is the copy, and has fallen silent, so that the others reach the original again.
+        case withdrew(original: Endpoint)
         case refused(PacketProblem, from: Endpoint)
     }
 

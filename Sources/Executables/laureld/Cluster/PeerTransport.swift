@@ -1,6 +1,7 @@
 import ClusterTopology
 import Clustering
 import Logging
+import NATS
 import NIOCore
 import NIOPosix
 import NodeCalls
@@ -11,6 +12,7 @@ import RedisFrontend
 import Routing
 import ServiceLifecycle
 import Sockets
+import Telemetry
 import Tenancy
 
 /// Carries requests out, whichever node owns their shard.
@@ -33,7 +35,8 @@ struct PeerTransport {
     let services: [any Service]
 
     init(
-        _ context: StartContext, _ node: Node, _ jobs: NodeJobs, _ directory: GossipMembership, _ mirrors: OpenMirrors,
+        _ context: StartContext, _ node: Node, _ jobs: NodeJobs, _ directory: GossipMembership, _ log: StreamLog,
+        _ mirrors: OpenMirrors,
         redis: RedisConfiguration, gatekeeper: Gatekeeper, history: HistoryGateway
     ) throws {
         let cluster = context.settings.cluster
@@ -62,13 +65,15 @@ struct PeerTransport {
         }
         let catchUp = CatchUp(jobs, name: "\(context.settings.nodeName) (\(NodeID(me)))", peers: peers)
         let settings = try SettingsExchange(context)
+        let reach = ReachExchange(node, weight: cluster.weight, directory, links, log)
+        context.checks.add { reach.faults }
         // The handlers call the node itself, so that a forwarded request isn't forwarded again.
         let handlers: [(any PeerHandler)?] = [
             ClockExchange(),
             PeerService(node), RedisPeerService(node, configuration: redis), TraceHandler(PeerService(node)),
             settings, DiagnosticsExchange(context: context),
             RefusalExchange(gatekeeper: gatekeeper), TrafficExchange(gatekeeper: gatekeeper),
-            AccountExchange(gatekeeper: gatekeeper), limits, holdings, jobs,
+            AccountExchange(gatekeeper: gatekeeper), limits, holdings, jobs, reach, links,
         ]
         let server = PeerServer(
             configuration: configuration, handlers: handlers.compactMap { $0 }, eventLoops: loops,
@@ -83,7 +88,7 @@ struct PeerTransport {
         self.regions = regions?.inspector
         regionMonitor = regions?.monitor
         service = regions?.service ?? routed
-        let own: [(any Service)?] = [watcher, server, limits, holdings]
+        let own: [(any Service)?] = [watcher, server, reach, limits, holdings]
         let comparison = settings.job(of: me, among: directory, through: links)
         services = own.compactMap { $0 } + [comparison] + (regions?.services ?? [])
     }

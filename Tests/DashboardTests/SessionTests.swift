@@ -10,7 +10,7 @@ import Testing
 
     private func sessions(secret: UInt8 = 1) -> Sessions {
         let count = Mutex<UInt8>(0)
-        return Sessions(secret: [UInt8](repeating: secret, count: 32)) { size in
+        return Sessions(secrets: [[UInt8](repeating: secret, count: 32)]) { size in
             [UInt8](
                 repeating: count.withLock {
                     $0 += 1

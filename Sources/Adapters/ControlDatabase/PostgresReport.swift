@@ -1,4 +1,4 @@
-import ControlPlane
+package import ControlPlane
 package import Leaderboards
 package import SQLDatabases
 
@@ -17,7 +17,7 @@ package struct PostgresReport: Sendable {
 
     /// - Parameter pepper: the node's, if this is its control database
     package static func of(
-        _ configuration: PostgresConfiguration, pepper: [UInt8]?, at now: Timestamp
+        _ configuration: PostgresConfiguration, pepper: KeyPepper?, at now: Timestamp
     ) async throws(Failure) -> PostgresReport {
         let statement = """
             SELECT CAST(current_setting('server_version_num') AS BIGINT) / 10000, current_setting('fsync'),
@@ -33,7 +33,7 @@ package struct PostgresReport: Sendable {
                     majorVersion: Int(row.integer()), syncs: row.text() == "on", connectionsMax: Int(row.integer()))
                 let hasPeppers = try !row.text().isEmpty
                 if hasPeppers, let pepper {
-                    report.refusedKeyCount = try connection.countKeys(refusedWith: KeyPepper(bytes: pepper), at: now)
+                    report.refusedKeyCount = try connection.countKeys(refusedWith: pepper, at: now)
                 }
                 return report
             }

@@ -41,7 +41,7 @@ extension Setting {
             "Requires TLS for connections to the NATS servers."),
         optional(
             "cluster-log-authority", .path, none: "none", \.cluster.logAuthority, .cluster,
-            "PEM file with the CAs that sign the NATS servers' certificates. Defaults to the system trust store."),
+            "PEM file with the root CAs of the NATS servers' certificates. Defaults to the system trust store."),
         optional(
             "cluster-log-certificate", .path, none: "none", \.cluster.logCertificate, .node,
             "PEM file with this node's client certificate, if the NATS servers require one."),
@@ -63,7 +63,7 @@ extension Setting {
             "PEM file with the private key for cluster-certificate."),
         optional(
             "cluster-authority", .path, none: "off", \.cluster.authority, .cluster,
-            "PEM file with the CA that signs this cluster's node certificates. It must not sign anything else."),
+            "PEM file with the root CA that signs this cluster's node certificates. It must not sign anything else."),
         boolean(
             "cluster-cleartext", \.cluster.isCleartext, .cluster,
             "Allows nodes on one machine to connect without certificates. Only loopback addresses are accepted."),

@@ -81,6 +81,13 @@ extension Setting {
             settings.pepper = KeyDigest(hexadecimal: text)?.bytes
             return settings.pepper == nil ? "is not 64 hexadecimal digits" : nil
         },
+        peppers(
+            "pepper-accepted", \.acceptedPeppers,
+            "Other peppers that are fully valid, so that nodes can change theirs one at a time."),
+        peppers(
+            "pepper-retired", \.retiredPeppers,
+            "Earlier peppers, newest first. The keys that were made with them stay valid, but nothing that they have signed."
+        ),
         Setting(
             key: "keys-seed", kind: .secret, values: "64 hexadecimal digits", defaultText: "none", scope: .node,
             meaning: "Secret from which the admin key and operator token are derived, so that all nodes share them."
@@ -211,4 +218,19 @@ private func isPanel(_ text: String) -> Bool {
 /// Whether a text names an SQLite file or a Postgres database.
 private func isDatabase(_ text: String) -> Bool {
     ["postgres://", "postgresql://", "sqlite:"].contains { text.hasPrefix($0) && text != $0 }
+}
+
+extension Setting {
+    /// Unlike `list`, it doesn't quote an item that is wrong.
+    fileprivate static func peppers(_ key: String, _ place: Place<[[UInt8]]>, _ meaning: String) -> Setting {
+        let values = "up to \(KeyPepper.retiredCountMax) peppers, separated by commas"
+        return Setting(key: key, kind: .secret, values: values, defaultText: "none", scope: .cluster, meaning: meaning)
+        {
+            text, settings in
+            let items = text == "none" ? [] : text.filter { $0 != " " }.split(separator: ",")
+            settings[keyPath: place] = items.compactMap { KeyDigest(hexadecimal: String($0))?.bytes }
+            if items.count > KeyPepper.retiredCountMax { return "has more than \(KeyPepper.retiredCountMax) peppers" }
+            return settings[keyPath: place].count == items.count ? nil : "has an item that is not 64 hexadecimal digits"
+        }
+    }
 }

@@ -53,7 +53,8 @@ package struct Setting: Sendable {
 
     /// Whether the value is never printed, not even in an error. A server's URL may contain a password.
     package var isSecret: Bool {
-        ["pepper", "keys-seed", "backup-key", "control", "history", "smtp", "cluster-log-token"].contains(key)
+        ["keys-seed", "backup-key", "control", "history", "smtp", "cluster-log-token"].contains(key)
+            || key.hasPrefix("pepper")
             || ["-password", "-secret", "-secret-key"].contains(where: key.hasSuffix)
     }
 

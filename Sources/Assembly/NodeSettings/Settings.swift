@@ -34,6 +34,8 @@ package struct Settings: Sendable {
     package var texts: [String: String] = [:]
     /// Notes for the operator, printed when a node starts.
     package var remarks: [String] = []
+    /// What the operator may have to change. A node raises them as warnings.
+    package var cautions: [(message: String, advice: String)] = []
 
     package var nodeName = NodeName.ofThisHost
     package var dataDirectory = "./laurel-data"
@@ -73,6 +75,9 @@ package struct Settings: Sendable {
     package var lostInstallation: Int64?
     /// Nil: read from a file in the data directory.
     package var pepper: [UInt8]?
+    /// See `KeyPepper`.
+    package var acceptedPeppers: [[UInt8]] = []
+    package var retiredPeppers: [[UInt8]] = []
     /// Nil: the admin key and the operator's token are random.
     package var keysSeed: [UInt8]?
     /// Where events are kept: `sqlite`, `sqlite:path` or a URL of Postgres. Nil: nowhere.
@@ -86,6 +91,7 @@ package struct Settings: Sendable {
     package var restoreMilliseconds: Int64?
     package var restoreTimeline: Int?
     package var restoresAsCopy = false
+    package var requiresRestore = false
     /// Whether the node belongs to a copy of another installation. Its data decides that, not a setting.
     package var isCopy = false
     package var shardCount = 256

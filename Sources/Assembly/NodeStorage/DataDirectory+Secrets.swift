@@ -35,26 +35,41 @@ extension DataDirectory {
     }
 
     /// The secret that the digests of keys depend on: from the settings, or from a file created at the first start.
-    package func pepper(_ settings: Settings) throws -> KeyPepper { KeyPepper(bytes: try pepperBytes(settings)) }
+    package func pepper(_ settings: Settings) throws -> KeyPepper {
+        let own = try peppers(settings)
+        return KeyPepper(bytes: own[0], accepted: settings.acceptedPeppers, retired: Array(own.dropFirst()))
+    }
 
-    package func pepperBytes(_ settings: Settings) throws -> [UInt8] {
-        if let bytes = settings.pepper { return bytes }
+    /// The current pepper, followed by the retired ones.
+    package func peppers(_ settings: Settings) throws -> [[UInt8]] {
+        let own = try settings.pepper.map { [$0] } ?? storedPeppers()
+        return settings.retiredPeppers.isEmpty ? own : [own[0]] + settings.retiredPeppers
+    }
+
+    /// The file has one on each line.
+    private func storedPeppers() throws -> [[UInt8]] {
         let path = path + "/pepper"
         if let text = try Self.read(path) {
             // A digest has the same length and form.
-            guard let bytes = KeyDigest(hexadecimal: text.trimmingCharacters(in: .whitespacesAndNewlines))?.bytes else {
+            let lines = text.split(whereSeparator: \.isWhitespace)
+            let peppers = lines.compactMap { KeyDigest(hexadecimal: String($0))?.bytes }
+            guard peppers.count == max(lines.count, 1) else {
                 throw StartError(
                     "\(path) is not 64 hexadecimal digits. Restore the file: without its old content no key is valid")
             }
-            return bytes
+            return peppers
         }
         let bytes = Self.randomBytes(KeyPepper.byteCount)
         try Self.keep(pepper: bytes, at: self.path)
-        return bytes
+        return [bytes]
     }
 
+    /// - Parameter pepper: the bytes of the current one, followed by those of the retired ones
     package static func keep(pepper: [UInt8], at path: String) throws {
-        try Self.write(pepper.hexadecimal + "\n", to: path + "/pepper", mode: 0o600)
+        let lines = stride(from: 0, to: pepper.count, by: KeyPepper.byteCount).map {
+            Array(pepper[$0...].prefix(KeyPepper.byteCount)).hexadecimal + "\n"
+        }
+        try Self.write(lines.joined(), to: path + "/pepper", mode: 0o600)
     }
 
     package static func hasPepper(at path: String) -> Bool { FileManager.default.fileExists(atPath: path + "/pepper") }

@@ -51,7 +51,7 @@ package struct DataDirectory {
     /// Opens the directory, or creates it if it is missing.
     package init(_ settings: Settings) throws {
         path = settings.dataDirectory
-        keysSeed = settings.keysSeed.map(KeyPepper.init)
+        keysSeed = settings.keysSeed.map { KeyPepper(bytes: $0) }
         try Self.create(path)
         let file = path + "/node.yaml"
         let stored = try Self.read(file).map { try Self.parse($0, file) }

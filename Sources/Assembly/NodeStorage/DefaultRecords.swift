@@ -46,14 +46,15 @@ package enum DefaultRecords {
     }
 
     /// The records of the admin key, under any pepper.
-    package static func records(like key: APIKey, _ digest: KeyDigest, in store: any ControlStore) async throws
+    package static func records(like key: APIKey, _ pepper: KeyPepper, in store: any ControlStore) async throws
         -> [KeyRecord]
     {
+        let digests = pepper.storedDigests(of: key.text)
         var found: [KeyRecord] = []
         var last: KeyID?
         while true {
             let page = try await store.keys(of: project, after: last, limit: 1000)
-            found += page.filter { $0.digest == digest || ($0.name == keyName && $0.hint == key.hint) }
+            found += page.filter { digests.contains($0.digest) || ($0.name == keyName && $0.hint == key.hint) }
             guard page.count == 1000 else { return found }
             last = page.last?.id
         }

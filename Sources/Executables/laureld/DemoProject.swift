@@ -15,14 +15,15 @@ extension OpenNode {
     var demonstration: Demonstration? {
         guard context.settings.hasDemonstration else { return nil }
         return Demonstration(
-            of: service, names: names, clock: SystemClock(), secret: control.gatekeeper.secret(for: "demo players"))
+            of: service, names: names, clock: SystemClock(),
+            secret: control.gatekeeper.lastingSecret(for: "demo players"))
     }
 
     /// Plays along, on one node of a cluster.
     func demonstrationService(isResponsible: @escaping @Sendable () async -> Bool) async throws -> (any Service)? {
         guard let demonstration else { return nil }
         if control.copied == nil {
-            try await control.addDemoProject(secret: control.gatekeeper.secret(for: "demo players"))
+            try await control.addDemoProject(secret: control.gatekeeper.lastingSecret(for: "demo players"))
         }
         return PeriodicJob(
             "the demo", every: .seconds(2), state: Demonstration.Course(), logger: context.logger, when: isResponsible,

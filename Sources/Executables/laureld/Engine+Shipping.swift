@@ -33,7 +33,7 @@ extension Engine {
             source.history = history
             source.baseOptions.history = { try await snapshots.send($0) }
         }
-        source.pepper = try context.directory.pepperBytes(settings)
+        source.pepper = Array(try context.directory.peppers(settings).joined())
         let reserve = UInt(4 * settings.logSegmentBytes)
         source.isDiskNearlyFull = {
             var disk = statvfs()

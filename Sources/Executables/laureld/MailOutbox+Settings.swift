@@ -15,9 +15,9 @@ extension MailOutbox {
         transport.requiresTLS = !mail.isInsecure
         transport.authorities = Self.authorities(context.settings)
         (transport.user, transport.password) = (mail.user, mail.password)
-        let secret = try context.directory.pepper(context.settings).digest(of: "mail").bytes
+        let pepper = try context.directory.pepper(context.settings)
         self.init(
-            queue, transport: transport, sender: sender, secret: secret, clock: SystemClock(), logger: context.logger)
+            queue, transport: transport, sender: sender, pepper: pepper, clock: SystemClock(), logger: context.logger)
     }
 
     /// The same as `OutboundTrust`, as a single bundle.

@@ -8,6 +8,7 @@ import Logging
 import NATS
 import NodeSettings
 import NodeStorage
+import ServiceLifecycle
 import StoragePorts
 import Telemetry
 import Tenancy
@@ -29,14 +30,16 @@ struct OpenControlPlane {
     let grace = GracePeriod(since: nil)
     /// The records that the node has started from, if the database was down or refused.
     let copied: [ControlRecord]?
+    /// Nil unless the pepper is wrong.
+    private(set) var pepperWatch: (any Service)?
 
     /// - Parameter key: the admin key of project `default`, which is added if it is missing
     init(
         _ context: StartContext, key: APIKey, keySets: any KeySetFetcher, log: any CommitLog,
         closing closer: inout Closer
     ) async throws {
-        let check = PepperCheck(context)
-        let pepper = try context.directory.pepper(context.settings)
+        let check = try PepperCheck(context)
+        let pepper = check.pepper
         var joined: Int64?
         let control = try await context.directory.openControl(context.settings, pepper: pepper, adminKey: key) {
             joined = try await (log as? StreamLog)?.installation()
@@ -56,8 +59,13 @@ struct OpenControlPlane {
             didRead: { [copy = control.copy, logger = context.logger] records, areAll in
                 do {
                     if areAll { try await copy?.replace(with: records) } else { try await copy?.add(records) }
+                    if areAll { RaisedFaults.clear("the control copy") }
                 } catch {
-                    logger.error("can't copy the control database, so the next start needs Postgres: \(error)")
+                    let message =
+                        "The node can't copy the control database, so the next start needs Postgres: \(error)."
+                    logger.raise(
+                        .warning(.postgres, message, advice: "Check the data directory's disk, and restart the node."),
+                        of: "the control copy")
                 }
             })
         var access = Gatekeeper.Configuration()
@@ -79,13 +87,15 @@ struct OpenControlPlane {
             try await grace.load(from: store, at: openedAt)
             try await DefaultRecords.create(in: store)
             control.identity.installation = try await store.installation()
-            let digest = pepper.digest(of: key.text)
-            let records = try await DefaultRecords.records(like: key, digest, in: store)
-            try await check.compare(pepper, with: store, adminKey: digest, records)
+            let digests = pepper.storedDigests(of: key.text)
+            let records = try await DefaultRecords.records(like: key, pepper, in: store)
+            if try await check.compare(with: store, adminKey: key, records) {
+                pepperWatch = check.job(with: store, adminKey: key)
+            }
             // A revoked key is known too, and stays revoked, also under another pepper.
             let hasEnded = records.max { $0.createdAt < $1.createdAt }?.isValid(at: AccessClock.system.now()) == false
-            if !hasEnded, !records.contains(where: { $0.digest == digest }) {
-                try await DefaultRecords.add(key, digest, to: store)
+            if !hasEnded, !records.contains(where: { digests.contains($0.digest) }) {
+                try await DefaultRecords.add(key, digests[0], to: store)
             }
             try await directory.recall(await Self.records(in: control.copy, logger: context.logger))
             try await directory.refresh()

@@ -116,7 +116,7 @@ extension OpenNode {
         let pepper = try context.directory.pepper(context.settings)
         return DashboardResponder(
             administration: administration, actions: actions, operatorToken: token, service: service,
-            history: history?.store, secret: pepper.digest(of: "dashboard").bytes,
+            history: history?.store, secrets: pepper.signingKeys(for: "dashboard"),
             settings: settings, logger: context.logger)
     }
 

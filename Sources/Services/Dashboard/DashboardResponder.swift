@@ -31,7 +31,7 @@ package final class DashboardResponder: Sendable {
     /// - Parameter secret: 32 bytes that seal the sessions, the same on all nodes
     package init(
         administration: Administration, actions: LeaderboardActions, operatorToken: OperatorToken,
-        service: any LeaderboardService, history: (any History)?, secret: [UInt8], settings: Settings, logger: Logger
+        service: any LeaderboardService, history: (any History)?, secrets: [[UInt8]], settings: Settings, logger: Logger
     ) {
         self.administration = administration
         self.actions = actions
@@ -40,7 +40,7 @@ package final class DashboardResponder: Sendable {
         self.history = history
         self.settings = settings
         self.logger = logger
-        sessions = Sessions(secret: secret, random: settings.random)
+        sessions = Sessions(secrets: secrets, random: settings.random)
     }
 
     /// The path of a link that signs in the first person who opens it.

@@ -10,10 +10,10 @@ struct Sessions: Sendable {
     static let lifetime = Duration.seconds(12 * 3600)
 
     /// - Parameters:
-    ///   - secret: 32 bytes, the same on all nodes
+    ///   - secrets: as for `TokenSeal`
     ///   - random: returns that many bytes from a secure generator
-    init(secret: [UInt8], random: @escaping @Sendable (Int) -> [UInt8]) {
-        seal = TokenSeal(secret: secret, random: random)
+    init(secrets: [[UInt8]], random: @escaping @Sendable (Int) -> [UInt8]) {
+        seal = TokenSeal(secrets: secrets, random: random)
     }
 
     func cookie(for token: String, at now: Timestamp) -> String {

@@ -12,8 +12,8 @@ extension SQLControlStore {
                 [#"CREATE TABLE peppers (id TEXT COLLATE "binary" NOT NULL PRIMARY KEY, since BIGINT NOT NULL)"#])
         ], notedIn: "pepper_schema_version")
 
-    /// Records a node's pepper. Returns nil for the original one, and otherwise the number of valid keys and member tokens
-    /// that are older than its first use.
+    /// Records a node's pepper. Returns nil if it knows the original one, and otherwise the number of valid keys and
+    /// member tokens that are older than the first use of those that it knows.
     ///
     /// - Parameter isKnownToBeNew: decides for a database that has keys, but no fingerprint yet
     package func register(_ pepper: KeyPepper, isKnownToBeNew: Bool, at now: Timestamp) async throws(ControlError)
@@ -31,7 +31,7 @@ extension SQLControlStore {
                         + " ON CONFLICT (id) DO UPDATE SET since = peppers.since RETURNING since",
                     id, .integer(isOriginal ? 0 : now.milliseconds))
             }
-            let since = try own[0].integer()
+            let since = try min(own[0].integer(), connection.firstUse(of: pepper.others) ?? .max)
             return since == 0 ? nil : try connection.countKeys(madeBefore: since, validAt: now)
         }
     }
@@ -44,10 +44,21 @@ extension KeyPepper {
 extension SQLConnection {
     /// How many valid keys and member tokens a node with this pepper refuses. Unlike `register`, it writes nothing.
     func countKeys(refusedWith pepper: KeyPepper, at now: Timestamp) throws(SQLError) -> Int {
-        var own = try run("SELECT since FROM peppers WHERE id = $1", pepper.fingerprint)
-        if !own.isEmpty { return try countKeys(madeBefore: own[0].integer(), validAt: now) }
+        if let since = try firstUse(of: [pepper] + pepper.others) {
+            return try countKeys(madeBefore: since, validAt: now)
+        }
         let knowsOriginal = try !run("SELECT id FROM peppers WHERE since = 0").isEmpty
         return knowsOriginal ? try countKeys(madeBefore: .max, validAt: now) : 0
+    }
+
+    fileprivate func firstUse(of peppers: [KeyPepper]) throws(SQLError) -> Int64? {
+        var times: [Int64] = []
+        for pepper in peppers {
+            for var row in try run("SELECT since FROM peppers WHERE id = $1", pepper.fingerprint) {
+                times.append(try row.integer())
+            }
+        }
+        return times.min()
     }
 
     fileprivate func countKeys(madeBefore milliseconds: Int64, validAt now: Timestamp) throws(SQLError) -> Int {

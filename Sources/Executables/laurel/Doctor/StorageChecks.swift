@@ -1,5 +1,6 @@
 import AsyncIO
 import ControlDatabase
+import ControlPlane
 import Foundation
 import HostProcess
 import Leaderboards
@@ -116,7 +117,9 @@ struct StorageChecks {
             let configuration = try PostgresConfiguration(url: url)
             needed = configuration.connectionCount * keys.count * nodeCount
             let now = Timestamp(milliseconds: Int64(Date.now.timeIntervalSince1970 * 1000))
-            let pepper = keys.contains("control") ? settings.pepper : nil
+            let pepper = (keys.contains("control") ? settings.pepper : nil).map {
+                KeyPepper(bytes: $0, accepted: settings.acceptedPeppers, retired: settings.retiredPeppers)
+            }
             report = try await PostgresReport.of(configuration, pepper: pepper, at: now)
         } catch {
             let message = "\(name) can't be used: \(error)"

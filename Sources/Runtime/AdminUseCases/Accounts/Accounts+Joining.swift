@@ -45,11 +45,15 @@ extension Accounts {
     }
 
     func pendingInvitation(_ code: String) async throws -> Ticket {
-        try await pendingInvitation(.digest(digest(of: code)))
+        try invitation(among: await tickets(withCode: code))
     }
 
     func pendingInvitation(_ query: TicketQuery) async throws -> Ticket {
-        guard let ticket = try await tickets(query).first,
+        try invitation(among: await tickets(query))
+    }
+
+    private func invitation(among tickets: [Ticket]) throws -> Ticket {
+        guard let ticket = tickets.first,
             ticket.kind == .invitation || (ticket.kind == .signUp && signUpPolicy == .open)
         else { throw AdminProblem.deadLink }
         return ticket

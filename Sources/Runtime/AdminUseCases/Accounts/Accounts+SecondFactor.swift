@@ -113,7 +113,9 @@ extension Accounts {
     }
 
     private var seal: TokenSeal {
-        TokenSeal(secret: administration.pepper.digest(of: "second factors").bytes, random: administration.random)
+        TokenSeal(
+            secrets: administration.pepper.storedDigests(of: "second factors").map(\.bytes),
+            random: administration.random)
     }
 
     /// Accepts each code once, across all nodes.

@@ -80,7 +80,15 @@ extension Accounts {
     }
 
     func ticket(_ code: String, of kinds: Ticket.Kind...) async throws -> Ticket? {
-        try await tickets(.digest(digest(of: code))).first { kinds.contains($0.kind) }
+        try await tickets(withCode: code).first { kinds.contains($0.kind) }
+    }
+
+    func tickets(withCode code: String) async throws -> [Ticket] {
+        for digest in administration.pepper.storedDigests(of: "account " + code) {
+            let found = try await tickets(.digest(digest.hexadecimal))
+            if !found.isEmpty { return found }
+        }
+        return []
     }
 
     /// - Parameter suffix: ends the code. The digest covers it, so its holder can't change it.

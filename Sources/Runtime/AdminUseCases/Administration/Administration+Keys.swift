@@ -85,9 +85,10 @@ extension Administration {
             try call.administrator.check(.configure, in: try await existingProject(project, call).tenant)
             let usable = try await allKeys(of: project).filter {
                 $0.isValid(at: clock()) && $0.replacedBy == nil && $0.grant.includes(leaderboard: leaderboard)
-                    && $0.digest == pepper.digest(of: derivedKey($0.id).text)
             }
-            return usable.min { $0.createdAt < $1.createdAt }.map { derivedKey($0.id) }
+            return usable.sorted { $0.createdAt < $1.createdAt }.compactMap { record in
+                derivedKeys(record.id).first { record.digest == pepper.digest(of: $0.text) }
+            }.first
         }
     }
 
@@ -105,14 +106,15 @@ extension Administration {
     func newMaterial(_ environment: Project.Environment, _ grant: KeyGrant) -> KeyMaterial {
         let secret = APIKey(random: random(APIKey.seedByteCount), environment: environment)
         let id: KeyID = newID()
-        let key = grant.scopes.contains(.publishable) ? derivedKey(id) : secret
+        let key = grant.scopes.contains(.publishable) ? derivedKeys(id)[0] : secret
         return KeyMaterial(id: id, key: key, digest: pepper.digest(of: key.text))
     }
 
     /// A publishable key follows from its id and the pepper, so that it can be shown again without being stored.
-    private func derivedKey(_ id: KeyID) -> APIKey {
-        let seed = pepper.digest(of: "publishable key \(id)").bytes.prefix(APIKey.seedByteCount)
-        return APIKey(random: Array(seed), isPublishable: true)
+    private func derivedKeys(_ id: KeyID) -> [APIKey] {
+        pepper.storedDigests(of: "publishable key \(id)").map {
+            APIKey(random: Array($0.bytes.prefix(APIKey.seedByteCount)), isPublishable: true)
+        }
     }
 
     func allKeys(of project: ProjectID) async throws -> [KeyRecord] {

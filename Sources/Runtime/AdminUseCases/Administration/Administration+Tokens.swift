@@ -90,7 +90,10 @@ extension Administration {
     }
 
     func authenticate(_ token: MemberToken, admitsDeleted: Bool = false) async throws -> AdminCall? {
-        let record = try await reading { try await store.token(with: pepper.digest(of: token.text)) }
+        var record: TokenRecord?
+        for digest in pepper.storedDigests(of: token.text) where record == nil {
+            record = try await reading { try await store.token(with: digest) }
+        }
         return try await caller(holding: record, admitsDeleted: admitsDeleted)
     }
 

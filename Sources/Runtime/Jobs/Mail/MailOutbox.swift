@@ -4,6 +4,7 @@ import EventHistories
 import Leaderboards
 package import Logging
 package import NodeCalls
+import Telemetry
 
 /// Queues mail in the control database, and delivers it from there at least once.
 ///
@@ -21,25 +22,30 @@ package struct MailOutbox: Mailer {
     /// For messages that another node has left behind.
     private static let pollInterval = Duration.seconds(10)
 
+    private static let server = "the mail server"
+
     private let queue: any MailQueue
     private let transport: any MailTransport
     private let sender: Mailbox
-    private let sealingKey: SealingKey
+    private let sealingKeys: [SealingKey]
     private let idKey: [UInt8]
     private let clock: any NodeClock
     private let logger: Logger
     private let wakeup = Wakeup()
 
-    /// - Parameter secret: the same on all nodes
+    /// - Parameter pepper: the same on all nodes
     package init(
-        _ queue: any MailQueue, transport: any MailTransport, sender: Mailbox, secret: [UInt8], clock: any NodeClock,
+        _ queue: any MailQueue, transport: any MailTransport, sender: Mailbox, pepper: KeyPepper, clock: any NodeClock,
         logger: Logger
     ) {
         self.queue = queue
         self.transport = transport
         self.sender = sender
-        sealingKey = SealingKey(HMAC.code(of: "seal".utf8, key: secret).bytes)!
-        idKey = HMAC.code(of: "id".utf8, key: secret).bytes
+        sealingKeys = pepper.storedDigests(of: "mail").map {
+            SealingKey(HMAC.code(of: "seal".utf8, key: $0.bytes).bytes)!
+        }
+        // With other IDs, a warning that was already mailed would be sent again.
+        idKey = HMAC.code(of: "id".utf8, key: pepper.original.digest(of: "mail").bytes).bytes
         self.clock = clock
         self.logger = logger
     }
@@ -52,7 +58,7 @@ package struct MailOutbox: Mailer {
         let identity = "\(mail.recipient.lowercased())\n\(mail.idempotencyKey ?? base64(nonce))"
         let id = digest(of: identity)
         let content = "\(mail.recipient)\n\(mail.message(from: sender, id: id, at: now))"
-        let sealed = nonce + sealingKey.seal(Array(content.utf8), nonce: nonce, label: Array(id.utf8))
+        let sealed = nonce + sealingKeys[0].seal(Array(content.utf8), nonce: nonce, label: Array(id.utf8))
         var queued = QueuedMail(id: id, sealed: sealed, queuedAt: now)
         (queued.payer, queued.isLink) = (mail.payer ?? digest(of: mail.recipient.lowercased()), mail.isLink)
         let isQueued = try await queue.addMail(queued) { own, all in
@@ -62,9 +68,9 @@ package struct MailOutbox: Mailer {
         wakeup.signal()
     }
 
-    package var job: PeriodicJob<Duration> {
+    package func job(when mayDeliver: @escaping @Sendable () async -> Bool) -> PeriodicJob<Duration> {
         PeriodicJob("mail delivery", every: .milliseconds(100), state: .zero, clock: clock, logger: logger) {
-            $0 = try await deliverDue()
+            $0 = try await deliverDue(when: mayDeliver)
         }
         .resting(until: wakeup) { $0 }
     }
@@ -74,11 +80,12 @@ package struct MailOutbox: Mailer {
     }
 
     /// Returns how long to wait before looking again.
-    private func deliverDue() async throws -> Duration {
+    private func deliverDue(when mayDeliver: () async -> Bool) async throws -> Duration {
         var payer = ""
         while !Task.isCancelled, let due = try await queue.nextMailDue() {
             let now = clock.now()
             if due > now { return min(Self.pollInterval, .milliseconds(due.milliseconds - now.milliseconds)) }
+            guard await mayDeliver() else { return .seconds(1) }
             guard let mail = try await queue.leaseMail(after: payer, at: now, until: now.advanced(by: Self.lease))
             else { continue }
             payer = mail.payer
@@ -103,18 +110,28 @@ package struct MailOutbox: Mailer {
         }
         do {
             try await transport.deliver(message, to: recipient, timeout: Self.attemptTimeout)
+            RaisedFaults.clear(Self.server)
             return nil
         } catch {
             let fate = error.isPermanent ? "is dropped" : "failed and will be retried"
             logger.warning("mail to \(recipient) \(fate): \(error)")
+            // Greylisting passes within minutes.
+            if !error.isPermanent, clock.now() > mail.queuedAt.advanced(by: .seconds(600)) {
+                let fault = Fault(
+                    .mail, "Mail has been waiting for over ten minutes: \(error).",
+                    advice: "Check the mail server, and the settings smtp, smtp-user and mail-from.")
+                logger.raise(fault, of: Self.server, for: .seconds(1200))
+            }
             return error.isPermanent ? nil : .seconds(1 << min(mail.attemptCount - 1, 9))
         }
     }
 
     private func open(_ mail: QueuedMail) -> (recipient: String, message: String)? {
         let nonce = Array(mail.sealed.prefix(SealingKey.nonceByteCount))
-        guard let content = sealingKey.open(mail.sealed[nonce.count...], nonce: nonce, label: Array(mail.id.utf8))
-        else { return nil }
+        let contents = sealingKeys.compactMap {
+            $0.open(mail.sealed[nonce.count...], nonce: nonce, label: Array(mail.id.utf8))
+        }
+        guard let content = contents.first else { return nil }
         let parts = content.split(separator: UInt8(ascii: "\n"), maxSplits: 1)
         return (String(decoding: parts[0], as: UTF8.self), String(decoding: parts[1], as: UTF8.self))
     }

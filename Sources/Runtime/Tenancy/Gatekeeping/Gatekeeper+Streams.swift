@@ -29,9 +29,8 @@ extension Gatekeeper {
         let found = credential.withBytes { text -> Result<(Caller, ProjectAccess), Denial> in
             if SessionPass.Kind.token.marks(text) { return session(text, at: now) }
             if let token = accessToken(text, at: now) { return member(token, at: now) }
-            let digest = pepper.digest(of: text)
-            guard PlayerToken.looksLikeOne(text) else { return key(digest, at: now).map { ($0.caller, $0.project) } }
-            let key = PlayerCache.Key(digest: digest, project: request.project)
+            guard PlayerToken.looksLikeOne(text) else { return key(text, at: now).map { ($0.caller, $0.project) } }
+            let key = PlayerCache.Key(digest: pepper.digest(of: text), project: request.project)
             return player(PlayerToken(text: credential, key: key, address: request.address), at: now)
         }
         return found.flatMap { caller, project in
@@ -64,6 +63,12 @@ extension Gatekeeper {
         return .success((player.caller, project))
     }
 
-    /// 32 bytes that all nodes have, and nobody else, for one purpose.
-    package func secret(for purpose: String) -> [UInt8] { pepper.digest(of: purpose).bytes }
+    /// Keys of 32 bytes that all nodes have, and nobody else, for one purpose. The first one signs.
+    package func signingKeys(for purpose: String) -> [[UInt8]] { pepper.signingKeys(for: purpose) }
+
+    /// See `KeyPepper.storedDigests`.
+    package func storedDigests(of text: String) -> [[UInt8]] { pepper.storedDigests(of: text).map(\.bytes) }
+
+    /// For what must stay the same when the pepper is rotated.
+    package func lastingSecret(for purpose: String) -> [UInt8] { pepper.original.digest(of: purpose).bytes }
 }

@@ -51,8 +51,8 @@ package final class Gatekeeper: Service {
     ) {
         self.directory = directory
         self.pepper = pepper
-        sessionSigner = SessionSigner(key: pepper.digest(of: "player sessions").bytes)
-        accessSeal = TokenSeal(secret: pepper.digest(of: "access tokens").bytes) { count in
+        sessionSigner = SessionSigner(keys: pepper.signingKeys(for: "player sessions"))
+        accessSeal = TokenSeal(secrets: pepper.signingKeys(for: "access tokens")) { count in
             (0..<count).map { _ in UInt8.random(in: .min ... .max) }
         }
         clock = directory.clock
@@ -102,8 +102,7 @@ package final class Gatekeeper: Service {
     private func judgeKey(_ bytes: AccessBytes, _ request: AccessRequest, _ now: Timestamp) -> Verdict {
         let text = bytes.credential
         guard text.count == APIKey.byteCount else { return judgeMember(bytes, request, now) }
-        let found =
-            if let known = request.known { known.key(text, at: self) } else { directory.key(pepper.digest(of: text)) }
+        let found = if let known = request.known { known.key(text, at: self) } else { storedKey(text) }
         switch validate(found, at: now) {
         case .failure(let denial): return .denied(denial)
         case .success(let key):
@@ -111,6 +110,22 @@ package final class Gatekeeper: Service {
             let subjects = Subjects(project: key.project, key: key, user: nil, address: request.address)
             return judge(key.caller, subjects, bytes, request, now)
         }
+    }
+
+    /// A key that was made with any pepper, whether it is valid or not.
+    func storedKey(_ text: UnsafeRawBufferPointer) -> KeyAccess? {
+        directory.key(pepper.digest(of: text)) ?? keyOfOtherPepper(text)
+    }
+
+    func keyOfOtherPepper(_ text: UnsafeRawBufferPointer) -> KeyAccess? {
+        for other in pepper.others {
+            if let key = directory.key(other.digest(of: text)) { return key }
+        }
+        return nil
+    }
+
+    func key(_ text: UnsafeRawBufferPointer, at now: Timestamp) -> Result<KeyAccess, Denial> {
+        validate(storedKey(text), at: now)
     }
 
     /// Returns a key that is valid now.

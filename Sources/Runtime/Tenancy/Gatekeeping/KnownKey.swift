@@ -44,7 +44,7 @@ package final class KnownKey: Sendable {
         last.withLock { last in
             last.catchUp(with: gatekeeper.directory)
             let digest = last.digest(of: text, with: gatekeeper.pepper)
-            if last.key == nil { last.key = gatekeeper.directory.key(digest) }
+            if last.key == nil { last.key = gatekeeper.directory.key(digest) ?? gatekeeper.keyOfOtherPepper(text) }
             return last.key
         }
     }

@@ -7,14 +7,12 @@ internal import Leaderboards
 /// A check compares two words, unless the directory has changed.
 package struct Pass: Sendable {
     package let caller: Caller
-    fileprivate let digest: KeyDigest
     fileprivate let address: IPAddress?
     fileprivate let key: KeyAccess
     fileprivate let generation: UInt64
 
-    fileprivate init(_ key: KeyAccess, _ digest: KeyDigest, _ address: IPAddress?, _ generation: UInt64) {
+    fileprivate init(_ key: KeyAccess, _ address: IPAddress?, _ generation: UInt64) {
         self.key = key
-        self.digest = digest
         self.address = address
         self.generation = generation
         caller = key.caller
@@ -29,12 +27,11 @@ extension Gatekeeper {
         guard credential.utf8.count == APIKey.byteCount else { return .failure(.invalidCredential) }
         let generation = directory.generation
         let now = clock.now()
-        let digest = pepper.digest(of: credential)
-        return key(digest, at: now).flatMap { key in
+        return credential.withBytes { key($0, at: now) }.flatMap { key in
             guard !key.caller.isPublishable else { return .failure(.invalidCredential) }
             guard key.project.addresses.admit(address) else { return .failure(.addressDenied) }
             key.use.note(now)
-            return .success(Pass(key, digest, address, generation))
+            return .success(Pass(key, address, generation))
         }
     }
 
@@ -43,11 +40,11 @@ extension Gatekeeper {
         let now = clock.now()
         let generation = directory.generation
         if generation != pass.generation {
-            switch key(pass.digest, at: now) {
+            switch key(pass.key.record.digest, at: now) {
             case .failure(let denial): return denial
             case .success(let key):
                 guard key.project.addresses.admit(pass.address) else { return .addressDenied }
-                pass = Pass(key, pass.digest, pass.address, generation)
+                pass = Pass(key, pass.address, generation)
             }
         } else if !pass.key.isValid(at: now) {
             return .invalidCredential

@@ -5,16 +5,16 @@ internal import Synchronization
 ///
 /// The secret lies in them, encrypted, so nobody has to remember them, and every node that has the same key can open them.
 package final class TokenSeal: Sendable {
-    private let key: SealingKey
+    private let keys: [SealingKey]
     private let random: @Sendable (Int) -> [UInt8]
     /// The nonces of single-use texts that were used, with the time at which each expires.
     private let used = Mutex((ends: [String: Int64](), sweptAt: Int64(0)))
 
     /// - Parameters:
-    ///   - secret: 32 bytes, the same on all nodes
+    ///   - secrets: 32 bytes each, the same on all nodes. The first one seals
     ///   - random: returns that many bytes from a secure generator
-    package init(secret: [UInt8], random: @escaping @Sendable (Int) -> [UInt8]) {
-        key = SealingKey(secret)!
+    package init(secrets: [[UInt8]], random: @escaping @Sendable (Int) -> [UInt8]) {
+        keys = secrets.map { SealingKey($0)! }
         self.random = random
     }
 
@@ -23,7 +23,7 @@ package final class TokenSeal: Sendable {
     ///   - end: milliseconds since 1970
     package func seal(_ token: String, for purpose: String, until end: Int64) -> String {
         let nonce = random(SealingKey.nonceByteCount)
-        return base64URL(nonce + key.seal(Array("\(end) \(token)".utf8), nonce: nonce, label: Array(purpose.utf8)))
+        return base64URL(nonce + keys[0].seal(Array("\(end) \(token)".utf8), nonce: nonce, label: Array(purpose.utf8)))
     }
 
     /// Nil if the text is too old, or not one of ours.
@@ -43,11 +43,11 @@ package final class TokenSeal: Sendable {
 
     private func open(_ text: String, _ purpose: String, at now: Int64) -> (token: String, end: Int64)? {
         guard text.utf8.count < Self.byteCountMax, let bytes = bytes(ofBase64URL: text),
-            bytes.count > SealingKey.nonceByteCount,
-            let opened = key.open(
-                bytes[SealingKey.nonceByteCount...], nonce: Array(bytes.prefix(SealingKey.nonceByteCount)),
-                label: Array(purpose.utf8))
+            bytes.count > SealingKey.nonceByteCount
         else { return nil }
+        let nonce = Array(bytes.prefix(SealingKey.nonceByteCount))
+        let contents = keys.compactMap { $0.open(bytes[nonce.count...], nonce: nonce, label: Array(purpose.utf8)) }
+        guard let opened = contents.first else { return nil }
         let parts = String(decoding: opened, as: UTF8.self).split(separator: " ", maxSplits: 1)
         guard parts.count == 2, let end = Int64(parts[0]), now < end else { return nil }
         return (String(parts[1]), end)

@@ -23,7 +23,7 @@ package struct DeviceSecret: Sendable {
     }
 
     package func text(signedWith key: DeviceKey) -> String {
-        SessionSigner(key: key.bytes).sign(
+        SessionSigner(keys: [key.bytes]).sign(
             .deviceSecret, realm: Array((login ?? "").utf8), user: user, generation: generation, expiresAt: expiresAt,
             origin: key.createdAt)
     }
@@ -55,7 +55,7 @@ extension Gatekeeper {
     /// Keys are derived and then stored, so that guests survive the loss of either the pepper or the roster.
     package func deviceKey(of project: ProjectID, createdAt time: Timestamp? = nil) -> DeviceKey {
         let suffix = time.map { " from \($0.milliseconds)" } ?? ""
-        return DeviceKey(createdAt: time, bytes: secret(for: "device secrets of \(project.text)\(suffix)"))
+        return DeviceKey(createdAt: time, bytes: signingKeys(for: "device secrets of \(project.text)\(suffix)")[0])
     }
 
     /// Nil unless a key of the project has signed the text, and hasn't been retired.
@@ -69,7 +69,7 @@ extension Gatekeeper {
             // A backup lacks the keys of later rotations.
             let key = keys.first { $0.createdAt == time } ?? deviceKey(of: project, createdAt: time)
             guard let oldest = keys.first, !key.isOlder(than: oldest),
-                let secret = SessionSigner(key: key.bytes).open(text, as: .deviceSecret, { DeviceSecret($0) })
+                let secret = SessionSigner(keys: [key.bytes]).open(text, as: .deviceSecret, { DeviceSecret($0) })
             else { return nil }
             return (secret, key, secret.expiresAt.map { $0 <= clock.now() } ?? false)
         }

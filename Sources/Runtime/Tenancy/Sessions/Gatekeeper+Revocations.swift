@@ -144,7 +144,7 @@ extension Gatekeeper {
 
     /// Equal for the addresses of one site. It differs between projects, and is keyed with the pepper.
     package func source(of address: IPAddress, in project: ProjectID) -> UInt64 {
-        PlayerMark.hash(of: secret(for: "source \(address.site) in \(project.text)"))
+        PlayerMark.hash(of: lastingSecret(for: "source \(address.site) in \(project.text)"))
     }
 
     package func sourceCountMax(of project: ProjectID) -> Int {

@@ -48,9 +48,10 @@ struct SessionPass {
 struct SessionSigner: Sendable {
     private static let textByteCountMax = 1024
     private let keyed: HMAC
+    private let accepted: [HMAC]
 
-    /// - Parameter key: that of all tokens, or of one project's device secrets
-    init(key: [UInt8]) { keyed = HMAC(key: key) }
+    /// - Parameter keys: those of all tokens, or that of one project's device secrets. The first one signs
+    init(keys: [[UInt8]]) { (keyed, accepted) = (HMAC(key: keys[0]), keys.dropFirst().map { HMAC(key: $0) }) }
 
     func sign(
         _ kind: SessionPass.Kind, realm: [UInt8], user: String, generation: Int, expiresAt: Timestamp?,
@@ -64,7 +65,7 @@ struct SessionSigner: Sendable {
         if let origin { writer.write(origin.milliseconds) }
         if origin != nil, let link { writer.write(link) }
         let content = writer.bytes
-        return kind.rawValue + base64URL(content + content.withUnsafeBytes { code(of: $0, kind) }.bytes)
+        return kind.rawValue + base64URL(content + content.withUnsafeBytes { Self.code(of: $0, kind, keyed) }.bytes)
     }
 
     /// Lends the pass to `body`. Nil unless `sign` wrote the text for this kind. It may have expired.
@@ -72,7 +73,10 @@ struct SessionSigner: Sendable {
         -> Result?
     {
         Self.split(text, kind) { content, signature in
-            guard code(of: content, kind).verifies(signature), let pass = try? SessionPass(content) else { return nil }
+            let isGenuine =
+                Self.code(of: content, kind, keyed).verifies(signature)
+                || accepted.contains { Self.code(of: content, kind, $0).verifies(signature) }
+            guard isGenuine, let pass = try? SessionPass(content) else { return nil }
             return body(pass)
         }
     }
@@ -94,7 +98,7 @@ struct SessionSigner: Sendable {
         }
     }
 
-    private func code(of content: UnsafeRawBufferPointer, _ kind: SessionPass.Kind) -> MAC {
+    private static func code(of content: UnsafeRawBufferPointer, _ kind: SessionPass.Kind, _ keyed: HMAC) -> MAC {
         var hmac = keyed
         kind.rawValue.withBytes { hmac.update($0) }
         return hmac.code(appending: content)

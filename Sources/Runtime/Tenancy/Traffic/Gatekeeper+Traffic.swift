@@ -46,10 +46,9 @@ extension Gatekeeper {
                 KeyDigest(bytes: pass.realm).flatMap(directory.key).map { ($0.caller, Array(pass.user)) }
             }
         }
-        let digest = pepper.digest(of: text)
-        guard PlayerToken.looksLikeOne(text) else { return directory.key(digest).map { ($0.caller, nil) } }
+        guard PlayerToken.looksLikeOne(text) else { return storedKey(text).map { ($0.caller, nil) } }
         let caller =
-            players.known(PlayerCache.Key(digest: digest, project: project))?.caller
+            players.known(PlayerCache.Key(digest: pepper.digest(of: text), project: project))?.caller
             ?? project.withOptionalBytes {
                 verifyInPlace(AccessBytes(credential: text, project: $0, leaderboard: nil), nil, clock.now())?.0
             }

@@ -165,14 +165,25 @@ package struct PlayerSessions: Sendable {
         case .transferCode(let text):
             try await gatekeeper.charge(.redeemTransfer, by: caller, from: address)
             guard let code = TransferCode(typed: text) else { throw SessionError.invalidTransferCode }
-            let request = AccountRequest(.redeemTransfer, code.digest(by: gatekeeper), in: caller.project.text)
-            let state = try await apply(request, ifUnknown: SessionError.invalidTransferCode)
+            let state = try await redeem(code)
             return (state, DeviceSecret(for: state, device: gatekeeper.newDevice), nil)
         case .login(let proof):
             let login = try await verify(proof)
             let state = try await roster.register(login: login)
             return (state, DeviceSecret(for: state, login: login, device: gatekeeper.newDevice), nil)
         }
+    }
+
+    private func redeem(_ code: TransferCode) async throws -> AccountState {
+        for digest in code.digests(by: gatekeeper) {
+            do throws(ServiceError) {
+                return try await roster.service.apply(AccountRequest(.redeemTransfer, digest, in: caller.project.text))
+                    .value
+            } catch {
+                if error != .refused(.unknownUser) { throw error }
+            }
+        }
+        throw SessionError.invalidTransferCode
     }
 
     private func verify(_ proof: LoginProof) async throws -> String {
@@ -195,15 +206,6 @@ package struct PlayerSessions: Sendable {
         try await roster.requireUnblocked(Array(user.utf8))
         do { return try await change(Array(user.utf8), generation) } catch ServiceError.refused(.unknownUser) {
             throw Denial.invalidCredential
-        }
-    }
-
-    private func apply(_ request: AccountRequest, ifUnknown failure: any Error) async throws -> AccountState {
-        do throws(ServiceError) {
-            return try await roster.service.apply(request).value
-        } catch {
-            if error == .refused(.unknownUser) { throw failure }
-            throw error
         }
     }
 }

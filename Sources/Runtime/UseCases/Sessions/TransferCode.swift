@@ -21,5 +21,8 @@ struct TransferCode {
     var text: String { "\(String(letters[..<4]))-\(String(letters[4..<8]))-\(String(letters[8...]))" }
 
     /// Keyed with the pepper, so that readers of the log can't search for the code.
-    func digest(by gatekeeper: Gatekeeper) -> [UInt8] { gatekeeper.secret(for: "transfer code \(text)") }
+    func digest(by gatekeeper: Gatekeeper) -> [UInt8] { digests(by: gatekeeper)[0] }
+
+    /// The code may be from before a rotation of the pepper.
+    func digests(by gatekeeper: Gatekeeper) -> [[UInt8]] { gatekeeper.storedDigests(of: "transfer code \(text)") }
 }

@@ -8,8 +8,8 @@ struct LiveTickets: Sendable {
 
     private let seal: TokenSeal
 
-    init(secret: [UInt8]) {
-        seal = TokenSeal(secret: secret) { count in (0..<count).map { _ in UInt8.random(in: .min ... .max) } }
+    init(secrets: [[UInt8]]) {
+        seal = TokenSeal(secrets: secrets) { count in (0..<count).map { _ in UInt8.random(in: .min ... .max) } }
     }
 
     /// - Parameters:

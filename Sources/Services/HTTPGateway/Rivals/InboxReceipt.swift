@@ -31,22 +31,23 @@ struct InboxReceipt {
 
     private static let codeByteCount = 32
 
-    private let key: [UInt8]
+    private let keys: [[UInt8]]
 
     init(of user: [UInt8], in project: String, _ gatekeeper: Gatekeeper) {
-        key = gatekeeper.secret(for: "inbox receipts\n\(project)\n\(base64URL(user))")
+        keys = gatekeeper.signingKeys(for: "inbox receipts\n\(project)\n\(base64URL(user))")
     }
 
     func text(of marks: Marks) -> String? {
         if marks.keys.isEmpty { return nil }
         let content = marks.encoded
-        return base64URL(content + HMAC.code(of: content, key: key).bytes)
+        return base64URL(content + HMAC.code(of: content, key: keys[0]).bytes)
     }
 
     func marks(in text: String) throws(Problem) -> Marks {
         let bytes = bytes(ofBase64URL: text) ?? []
         let (content, code) = (Array(bytes.dropLast(Self.codeByteCount)), Array(bytes.suffix(Self.codeByteCount)))
-        guard HMAC.code(of: content, key: key).verifies(code), let marks = try? Marks.decode(content)
+        guard keys.contains(where: { HMAC.code(of: content, key: $0).verifies(code) }),
+            let marks = try? Marks.decode(content)
         else { throw Problem(.invalidCursor, at: "receipt", "The receipt doesn't belong to this player's inbox.") }
         return marks
     }

@@ -1,5 +1,7 @@
 """The files that `laurel cluster init` writes, and its scripts. Each host is a DESTDIR, so nothing is installed or started."""
 
+import itertools
+import json
 import os
 import re
 import shutil
@@ -163,6 +165,49 @@ class Init(unittest.TestCase):
         service = (REPOSITORY / "deploy/systemd/laurel.service").read_text()
         (units / "laurel.service").write_text(service.replace("/usr/local/bin", str(PROGRAMS)))
         self.assertNotIn("laurel", self.command("systemd-analyze", "verify", "--man=no", *units.glob("*.service")))
+
+    def test_each_step_of_a_rotation_works_beside_the_one_before(self) -> None:
+        self.init(*HOSTS, DATABASE)
+        self.deploy("--create-log")
+        shutil.copytree(self.folder / HOSTS[0] / "etc/laurel", self.folder / "step-0")
+        # Each step fails once, so that the command must resume.
+        script = f"cluster-config/deploy && cp -r {HOSTS[0]}/etc/laurel step-$(ls -d step-* | wc -l)"
+        rotate = ["laurel", "cluster", "rotate", "--overlap-seconds=0", f"--deploy-with=if [ -e ok ]; then rm ok; {script}; else false; fi"]
+        for step in (1, 2, 3):
+            self.assertIn(f"Step {step} of 3", self.command(*rotate, code=1))
+            self.assertIn("unfinished", self.command("laurel", "cluster", "rotate", "gossip", code=4))
+            (self.folder / "ok").touch()
+            self.command(*rotate, code=int(step < 3))
+        steps = [self.folder / f"step-{step}" for step in range(4)]
+
+        def accepts(server: Path, client: Path) -> list[bool]:
+            own, other = (dict(re.findall(r'(?m)^([\w-]+): "(.*)"', (each / "laurel.yaml").read_text())) for each in (server, client))
+            verified = subprocess.run(["openssl", "verify", "-CAfile", server / "cluster-ca.pem", client / "node.pem"],
+                                      capture_output=True, check=False)
+            logins = [f'user: {other[f"{prefix}-user"]}, password: "{other[f"{prefix}-password"]}"'
+                      for prefix in ("cluster-log", "cluster-log-system")]
+            return [verified.returncode == 0, other["pepper"] in (own["pepper"], own.get("pepper-accepted")),
+                    (client / "gossip.keys").read_text().splitlines()[0] in (server / "gossip.keys").read_text(),
+                    *(login in (server / "nats.conf").read_text() for login in logins)]
+
+        for earlier, later in itertools.pairwise(steps):
+            self.assertEqual(accepts(earlier, later) + accepts(later, earlier), [True] * 10, later)
+            self.command("laureld", "settings", "--config", later / "laurel.yaml")
+        self.assertEqual(accepts(steps[3], steps[0]), [False] * 5)
+        self.assertEqual(sorted(path.name for path in self.output.glob("*-ca.*")), ["cluster-ca.key", "cluster-ca.pem"])
+        self.assertIn("Rotated: nats.", self.command("laurel", "cluster", "rotate", "nats"))
+
+    def test_a_rotation_keeps_what_init_changes_meanwhile(self) -> None:
+        spare, plan = "127.0.0.9", self.output / "cluster.json"
+        self.init(*HOSTS, spare, DATABASE)
+        document = json.loads(plan.read_text())
+        plan.write_text(json.dumps(document | {"hosts": document["hosts"][:-1]}))
+        once = "[ -e changed ] || { touch changed; laurel cluster init --set log-level=notice; }"
+        self.command("laurel", "cluster", "rotate", "ca", f"--deploy-with={once}")
+        self.init(spare)
+        self.assertIn('log-level: "notice"', (self.output / "hosts" / spare / "laurel.yaml").read_text())
+        subprocess.run(["openssl", "verify", "-CAfile", self.output / "cluster-ca.pem", self.output / "hosts" / spare / "node.pem"],
+                       capture_output=True, check=True)
 
     def test_a_standalone_node_and_another_cluster_keep_their_data(self) -> None:
         data = self.folder / HOSTS[0] / "var/lib/laurel"

@@ -3,9 +3,10 @@ import Formats
 
 struct Cluster: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Several nodes: init, status, nodes, shards, regions, log.",
+        abstract: "Clusters: init, rotate, status, nodes, shards, regions, log.",
         subcommands: [
-            Init.self, Status.self, Jobs.self, Nodes.self, Shards.self, Regions.self, Log.self, Checkpoint.self,
+            Init.self, Rotate.self, Status.self, Jobs.self, Nodes.self, Shards.self, Regions.self, Log.self,
+            Checkpoint.self,
         ])
 
     struct Status: AsyncParsableCommand {

@@ -7,7 +7,8 @@ struct CertificateAuthority {
 
     func create() throws {
         try Self.generate(
-            stem, name: "Laurel cluster CA",
+            // During a rotation, hosts trust two, and find the right one by its name.
+            stem, name: "Laurel cluster CA \(ClusterPlan.secret().prefix(8))",
             extensions: ["basicConstraints=critical,CA:TRUE,pathlen:0", "keyUsage=critical,keyCertSign"])
     }
 

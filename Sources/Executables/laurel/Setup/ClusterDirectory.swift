@@ -6,6 +6,8 @@ import HostProcess
 ///     cluster.json      the `ClusterPlan`
 ///     cluster-ca.key    the CA's key, which no host gets
 ///     cluster-ca.pem    its certificate
+///     next-ca.*         the same of its successor, and
+///     former-ca.pem     of its predecessor, during a rotation
 ///     hosts/HOST/       a host's settings, certificate, units and scripts
 ///     files/            the operator's own files for /etc/laurel
 ///     deploy            installs them over SSH
@@ -20,6 +22,8 @@ struct ClusterDirectory {
         if let problem = LocalPath.problem(path) { throw Failure(.usage, "\(path) \(problem)") }
         self.path = URL(filePath: path).standardizedFileURL.path
     }
+
+    var deployScript: String { path + "/deploy" }
 
     /// Nil for a new cluster.
     func plan() throws -> ClusterPlan? {
@@ -60,13 +64,15 @@ struct ClusterDirectory {
         do {
             let authority = try authority()
             try write(jsonText(plan, .prettyPrinted), to: "cluster.json")
+            let rotating = plan.rotation.flatMap { $0.secrets.contains(.authority) ? $0.step : nil }
+            let trusted = try authorities(in: rotating).map { try TextFile.read("\(path)/\($0)") }
             for (host, var files) in zip(plan.hosts, configurations) {
                 let folder = "hosts/\(host.address)"
                 try manager.createDirectory(atPath: "\(path)/\(folder)", withIntermediateDirectories: true)
                 if !has("\(folder)/node.pem") || !has("\(folder)/node.key") {
                     try authority.issue(for: host, as: "\(path)/\(folder)/node")
                 }
-                files["cluster-ca.pem"] = try TextFile.read(path + "/cluster-ca.pem")
+                files["cluster-ca.pem"] = trusted.joined()
                 if !plan.inPlace { files.merge(ServiceFiles.of(host, backupDirectory: plan.backupDirectory)) { $1 } }
                 for (name, text) in files { try write(text, to: "\(folder)/\(name)") }
             }
@@ -76,6 +82,34 @@ struct ClusterDirectory {
         } catch let error as CocoaError {
             throw Failure(.refused, "\(path) can't be written: \(error.localizedDescription)")
         }
+    }
+
+    /// Brings the CAs' files to a step of their rotation, and returns the certificates that hosts trust then.
+    private func authorities(in step: Rotation.Step?) throws -> [String] {
+        switch step {
+        case .accept:
+            if !has("next-ca.pem") || !has("next-ca.key") { try CertificateAuthority(stem: path + "/next-ca").create() }
+            try write(TextFile.read(path + "/cluster-ca.pem"), to: "former-ca.pem")
+            return ["former-ca.pem", "next-ca.pem"]
+        case .use:
+            // It goes last, so that an interrupted run does all of this again.
+            if has("next-ca.key") {
+                for kind in ["pem", "key"] {
+                    try write(TextFile.read("\(path)/next-ca.\(kind)"), to: "cluster-ca.\(kind)")
+                }
+                // Also those of removed hosts, which may return.
+                let hosts = try manager.contentsOfDirectory(atPath: path + "/hosts")
+                try remove(hosts.map { "hosts/\($0)/node.pem" } + ["next-ca.key"])
+            }
+            return ["former-ca.pem", "cluster-ca.pem"]
+        case .refuse, nil:
+            try remove(["former-ca.pem", "next-ca.pem"])
+            return ["cluster-ca.pem"]
+        }
+    }
+
+    private func remove(_ names: [String]) throws {
+        for name in names where has(name) { try manager.removeItem(atPath: "\(path)/\(name)") }
     }
 
     private func authority() throws -> CertificateAuthority {

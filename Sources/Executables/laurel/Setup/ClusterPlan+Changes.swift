@@ -27,8 +27,10 @@ extension ClusterPlan {
     private func harm(ofChanging key: String, from previous: ClusterPlan) -> String? {
         let (old, new) = (previous.value(of: key), value(of: key))
         switch key {
+        case _ where Self.secrets.contains(key) || key == "pepper-retired":
+            return
+                "this way would break a running cluster. Use laurel cluster rotate. To match restored data, add --force."
         case "cluster", "shards", "cluster-log-groups",
-            _ where Self.secrets.contains(key),
             "region" where old != "off":
             return "would break a running cluster. For a new one, or to match restored data, add --force."
         case "cluster-log-bytes" where Int(new) ?? .max < Int(old) ?? 0:

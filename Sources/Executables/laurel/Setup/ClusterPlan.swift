@@ -6,7 +6,7 @@ import SQLDatabases
 
 /// A cluster's hosts, shared settings and secrets: the content of `cluster.json`, from which all settings files follow.
 ///
-/// Invariant: secrets are generated once, and a host keeps its names, because NATS assigns replicas to a name.
+/// Invariant: only a `Rotation` replaces a secret, and a host keeps its names, because NATS assigns replicas to a name.
 struct ClusterPlan: Codable {
     struct Host: Codable {
         var address: String
@@ -25,6 +25,11 @@ struct ClusterPlan: Codable {
     var settings = ["cluster": "laurel"]
     /// The lines of the `cluster-keys` file.
     var gossipKeys = ["1 \(secret())"]
+
+    /// What the nodes log in to NATS as, after a rotation: NATS has one password for each user.
+    var logUserSuffix: String?
+    /// Nil unless one is under way.
+    var rotation: Rotation?
 
     static let secrets = ["pepper", "keys-seed", "cluster-log-password", "cluster-log-system-password"]
 
@@ -104,6 +109,9 @@ struct ClusterPlan: Codable {
                 .usage, "The hosts share one backup: give s3://bucket/path, or an absolute path that all mount.")
         }
         guard value(of: "cluster") != "off" else { throw Failure(.usage, "A cluster can't be named off.") }
+        guard gossipKeys.first.flatMap({ UInt32($0.prefix { $0 != " " }) }) != nil else {
+            throw Failure(.usage, "The first of gossipKeys in cluster.json must be a number and a key.")
+        }
         for key in Self.secrets where settings[key] == nil {
             throw Failure(.usage, "cluster.json has no \(key). Copy it from a host's laurel.yaml.")
         }
@@ -127,7 +135,7 @@ struct ClusterPlan: Codable {
         for name in names where !seen.insert(name).inserted { throw Failure(.usage, "\(name) is given twice.") }
     }
 
-    private static func secret() -> String { (0..<32).map { _ in UInt8.random(in: 0...255) }.hexadecimal }
+    static func secret() -> String { (0..<32).map { _ in UInt8.random(in: 0...255) }.hexadecimal }
 }
 
 extension ClusterPlan.Host {

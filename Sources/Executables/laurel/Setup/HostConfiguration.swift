@@ -16,6 +16,13 @@ struct HostConfiguration {
     private var chosen: [String: String] { plan.settings.merging(host.settings) { $1 } }
     private var installed: String { plan.inPlace ? folder : "/etc/laurel" }
 
+    private var logins: [(user: String, password: String)] {
+        plan.logLogins(of: "laurel", passwordIn: "cluster-log-password")
+    }
+    private var systemLogins: [(user: String, password: String)] {
+        plan.logLogins(of: "system", passwordIn: "cluster-log-system-password")
+    }
+
     /// The files by name. Throws if a node would reject the settings.
     func files() throws -> [String: String] {
         let values = try defaults.merging(chosen) { $1 }.merging(derived()) { $1 }.sorted { $0.key < $1.key }
@@ -55,7 +62,8 @@ struct HostConfiguration {
             "node-name": host.node, "cluster-zone": host.zone,
             "cluster-listen": host.listener(7947), "cluster-announce": host.endpoint(7947),
             "cluster-gossip": host.listener(7946), "cluster-keys": "\(installed)/gossip.keys",
-            "cluster-log-user": "laurel", "cluster-log-system-user": "system", "cluster-log-tls": "true",
+            "cluster-log-user": logins[0].user, "cluster-log-system-user": systemLogins[0].user,
+            "cluster-log-tls": "true",
         ]
         values["cluster-seeds"] = plan.logHosts.map { $0.endpoint(7946) }.joined(separator: ",")
         values["cluster-log"] = plan.logHosts.map { $0.endpoint(4222) }.joined(separator: ",")
@@ -104,6 +112,9 @@ struct HostConfiguration {
             listen: "\(host.listener(6222))"
             advertise: "\(host.endpoint(6222))"
             routes: \(plan.logHosts.map { "nats://\($0.endpoint(6222))" })
+            # A dead route would otherwise swallow a share of the reads for 30 s.
+            ping_interval: "1s"
+            ping_max: 3
             \(tls.replacing("\n", with: "\n    "))
         }
 
@@ -114,15 +125,19 @@ struct HostConfiguration {
 
         accounts {
             SYS: {
-                users: [ { user: system, password: \(Self.quoted(cluster.systemPassword ?? "")) } ]
+                users: \(Self.users(systemLogins))
             }
             LAUREL: {
                 jetstream: enabled
-                users: [ { user: laurel, password: \(Self.quoted(cluster.logPassword ?? "")) } ]
+                users: \(Self.users(logins))
             }
         }
         system_account: SYS
         """
+    }
+
+    private static func users(_ logins: [(user: String, password: String)]) throws -> String {
+        "[ \(try logins.map { "{ user: \($0.user), password: \(try quoted($0.password)) }" }.joined(separator: ", ")) ]"
     }
 
     /// YAML and NATS both read JSON's strings.

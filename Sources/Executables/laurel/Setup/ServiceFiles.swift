@@ -81,7 +81,10 @@ enum ServiceFiles {
             fail "$etc/environment overrides the cluster's name, secrets or databases. Remove those lines."
         fi
         if grep -qs '^cluster-log:' "$etc/laurel.yaml"; then
-            cmp -s cluster-ca.pem "$etc/cluster-ca.pem" || fail "This host belongs to another cluster. Nothing was changed."
+            # The first line of a certificate has its random serial number. During a rotation, the files share one of two.
+            sed -n '/BEGIN/{n;p;}' cluster-ca.pem | grep -qxFf - "$etc/cluster-ca.pem" ||
+                fail "This host belongs to another cluster, or has missed a rotation of the CA. Nothing was changed.
+        To use it in this cluster, remove $etc/laurel.yaml and any other cluster's data."
         elif [ -d "$data/log" ]; then
             # The package starts a standalone node, whose data a cluster can't use.
             run systemctl stop laurel
@@ -138,8 +141,14 @@ enum ServiceFiles {
             [ -e "$etc/restart-needed" ] || exit 0
             # The node that was restarted before this one must have its shards back.
             settled=0
-            for _ in $(seq 300); do
-                if is_settled; then settled=$((settled + 1)); else settled=0; fi
+            for round in $(seq 300); do
+                if is_settled; then
+                    settled=$((settled + 1))
+                else
+                    settled=0
+                    [ $((round % 20)) != 3 ] || echo "Waiting for a healthy cluster before this node restarts. If a node is gone for good, run: laurel cluster nodes remove NODE
+        $status"
+                fi
                 [ $settled -lt 3 ] || break
                 run sleep 1
             done

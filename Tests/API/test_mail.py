@@ -71,6 +71,19 @@ class Delivery(MailTest):
         self.box.take(GUEST)
         self.assert_no_more_mail()
 
+    def test_a_refusal_that_is_not_about_the_message_is_retried(self) -> None:
+        self.box.sender_refusal = "554 Not now"
+        self.start(*self.box.assignments)
+        self.invite()
+        self.node.line("will be retried: 554 Not now")
+        self.box.content_refusal, self.box.sender_refusal = "550 5.4.5 Daily limit exceeded", ""
+        self.node.line("will be retried: 550 5.4.5")
+        self.box.content_refusal = ""
+        self.box.take(GUEST)
+        self.box.content_refusal = "552 5.3.4 Too large"
+        self.invite(OWNER)
+        self.node.line("is dropped: 552")
+
     def test_a_tenant_with_a_full_share_is_refused_and_old_mail_is_dropped(self) -> None:
         self.box.refusals = {GUEST: "451 Greylisted"}
         self.start(*self.box.assignments)

@@ -116,6 +116,19 @@ class Outlets(ConfiguredTest):
                                  cwd=self.folder, capture_output=True, text=True, timeout=PATIENCE, check=False)
         self.assertIn(f"outbound-authority: {key} isn't a readable PEM file", refused.stderr)
 
+    def test_an_intermediate_authority_is_trusted_without_its_root(self) -> None:
+        for name, signing in [("root", ""), ("issuer", "-CA root.pem -CAkey root.key"),
+                              ("leaf", "-CA issuer.pem -CAkey issuer.key -addext subjectAltName=IP:127.0.0.1")]:
+            run(f"openssl req -x509 -newkey ed25519 -nodes -subj /CN={name} {signing} -out {name}.pem -keyout {name}.key",
+                shell=True, cwd=self.folder)
+        tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        tls.load_cert_chain(self.folder / "leaf.pem", self.folder / "leaf.key")
+        self.listen(tls)
+        self.start(ALLOW, f"outbound-authority={self.folder}/issuer.pem")
+        endpoint = self.subscribe("/", "leaderboard.created")
+        self.ask("POST", "/v1/leaderboards", {"id": "race"})
+        self.assert_delivery(endpoint, '"delivered"')
+
     def test_a_stream_keeps_its_settings_when_resized_and_its_rare_events_when_full(self) -> None:
         self.listen()
         cluster = Publishing(self.folder)

@@ -88,13 +88,14 @@ struct PostgresURLTests {
     }
 
     @Test func `An unknown option is named`() {
-        #expect(throws: PostgresURLError("has the unknown option 'pgbouncer'")) {
-            try PostgresConfiguration(url: "postgres://u:p@h/d?ssl=true&sslmode=require&pgbouncer=true")
+        #expect(throws: PostgresURLError("has the unknown option 'schema'")) {
+            try PostgresConfiguration(url: "postgres://u:p@h/d?ssl=true&sslmode=require&pgbouncer=true&schema=game")
         }
     }
 
     @Test(arguments: [
         ("postgresql://u@h/d?sslmode=require&channel_binding=require", "channel_binding='require'"),
+        ("postgres://u@h/d?sslmode=require&supa=base-pooler.x&pgbouncer=true&schema=public", "sslmode='require'"),
         ("postgres://h/d?connect_timeout=15", "connect_timeout='15'"), ("postgres://h/d", "connect_timeout='3'"),
         ("postgres://h/d?sslrootcert=system&sslmode=require", "sslmode='require'"),
         ("postgres://h/d?sslrootcert=system", "sslrootcert='\(PostgresConfiguration.systemCertificates)'"),

@@ -62,6 +62,8 @@ package struct Stripe: PaymentProvider {
         var form = ["mode": "subscription", "customer": customer, "success_url": url, "cancel_url": url]
         form["subscription_data[metadata][\(StripeSubscription.planKey)]"] = offer.plan.text
         form["subscription_data[billing_mode][type]"] = "flexible"
+        // On by default in new accounts. Stripe would be the seller, and refuse products without a tax code.
+        form["managed_payments[enabled]"] = "false"
         // Otherwise Checkout picks one of a price's other currencies by the visitor's location.
         form["currency"] = offer.prices.first?.currency.lowercased()
         // Billing periods are calendar months, like statements and quotas.

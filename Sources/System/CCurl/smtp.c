@@ -45,7 +45,7 @@ bool laurel_smtp_initialize(void) { return curl_global_init(CURL_GLOBAL_DEFAULT)
 bool laurel_smtp_send(
     const char *url, bool requires_tls, const char *authorities, const char *user, const char *password,
     const char *sender, const char *recipient, const char *message, long timeout_seconds,
-    bool (*is_cancelled)(void *), void *context, char *reason) {
+    bool (*is_cancelled)(void *), void *context, char *reason, bool *concerns_message) {
     struct transfer transfer = {.unsent = message, .is_cancelled = is_cancelled, .context = context};
     struct curl_slist *recipients = curl_slist_append(NULL, recipient);
     struct curl_blob roots = {.data = (void *)authorities, .len = strlen(authorities)};
@@ -89,6 +89,8 @@ bool laurel_smtp_send(
     }
     curl_easy_cleanup(curl);
     curl_slist_free_all(recipients);
+    // Only libcurl's text tells a refused recipient from a refused sender.
+    *concerns_message = transfer.unsent != message || strncmp(reason, "RCPT", 4) == 0;
     if (transfer.refusal[0] || !reason[0]) {
         snprintf(reason, LAUREL_SMTP_REASON_SIZE, "%s", transfer.refusal[0] ? transfer.refusal : curl_easy_strerror(result));
     }

@@ -6,7 +6,12 @@
 /// OpenSSL would free its globals at exit, while a pool's thread may still use them. Only its first call can prevent that.
 __attribute__((constructor)) static void keep_openssl_at_exit(void) { OPENSSL_init_crypto(OPENSSL_INIT_NO_ATEXIT, NULL); }
 
-laurel_trust *laurel_trust_create(void) { return (laurel_trust *)X509_STORE_new(); }
+laurel_trust *laurel_trust_create(void) {
+    X509_STORE *store = X509_STORE_new();
+    // As in curl, a trusted CA needn't be a root.
+    if (store) X509_STORE_set_flags(store, X509_V_FLAG_PARTIAL_CHAIN);
+    return (laurel_trust *)store;
+}
 
 bool laurel_trust_add_file(laurel_trust *trust, const char *path) {
     bool is_added = X509_STORE_load_file((X509_STORE *)trust, path);

@@ -45,6 +45,7 @@ package struct SMTPTransport: MailTransport {
         _ message: String, to recipient: String, _ timeout: Duration, _ cancellation: Cancellation
     ) -> MailFailure? {
         var buffer = [UInt8](repeating: 0, count: Int(LAUREL_SMTP_REASON_SIZE))
+        var concernsMessage = false
         let context = unsafe Unmanaged.passRetained(cancellation)
         defer { unsafe context.release() }
         let isAccepted = unsafe laurel_smtp_send(
@@ -54,10 +55,11 @@ package struct SMTPTransport: MailTransport {
                 unsafe Unmanaged<Cancellation>.fromOpaque($0!).takeUnretainedValue().isRequested.load(
                     ordering: .relaxed)
             },
-            context.toOpaque(), &buffer)
+            context.toOpaque(), &buffer, &concernsMessage)
         if isAccepted { return nil }
         let reason = String(decoding: buffer.prefix { $0 >= UInt8(ascii: " ") }, as: UTF8.self)
-        // 55x rejects this message. The operator can still fix a wrong password (535) or a relay policy (5.7.x).
-        return MailFailure(reason, isPermanent: reason.hasPrefix("55") && !reason.dropFirst(4).hasPrefix("5.7."))
+        // The operator can still fix a relay policy (5.7.x), and a used-up sending limit (5.4.5) passes.
+        let mayPass = ["5.7.", "5.4.5"].contains(where: reason.dropFirst(4).hasPrefix)
+        return MailFailure(reason, isPermanent: concernsMessage && reason.hasPrefix("55") && !mayPass)
     }
 }

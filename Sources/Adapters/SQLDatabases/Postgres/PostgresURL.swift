@@ -12,7 +12,7 @@ enum PostgresURL {
             if parameters["port"]?.allSatisfy({ $0 == "," }) == true { parameters["port"] = nil }
             return parameters
         }
-        for match in url.matches(of: /[?&]([A-Za-z_]+)=[^&]*/) where isURL {
+        for match in url.matches(of: /[?&]([A-Za-z_]+)=[^&]*/) where isURL && !isForOthers(match.0.dropFirst()) {
             // It may be a piece of a password that wasn't escaped.
             if url[match.range.lowerBound...].contains("@") || url[..<match.range.lowerBound].contains("password=") {
                 break
@@ -22,6 +22,11 @@ enum PostgresURL {
             }
         }
         throw PostgresURLError("is not of the form postgres://user:password@host:port/database")
+    }
+
+    /// Options that providers add for their pooler or for Prisma, and that change nothing for Laurel.
+    private static func isForOthers(_ option: Substring) -> Bool {
+        option.hasPrefix("supa=") || option == "pgbouncer=true" || option == "schema=public"
     }
 
     private static func parse(_ text: String) -> [String: String]? {
@@ -46,7 +51,7 @@ enum PostgresURL {
         }
         let user = parts.2.map { $0.replacing("@", with: "%40") + "@" } ?? ""
         let hosts = parts.3.replacing(/(\[[^\]%]*)%(?:25)?/) { $0.1 + "%25" }
-        let options = (parts.5 ?? "").split(separator: "&").map { option -> String in
+        let options = (parts.5 ?? "").split(separator: "&").filter { !isForOthers($0) }.map { option -> String in
             let name = option.prefix { $0 != "=" }
             return "\(name)=\(option.dropFirst(name.count + 1).replacing("=", with: "%3D"))"
         }

@@ -157,12 +157,13 @@ struct OpenNode {
         // These stop after the servers and before the node, so their last writes are complete.
         services += Self.named([usage, bookkeeper])
         // The reporter stops before them, when the servers have ended and nothing more can be counted.
-        services += Self.named([reporter, anomalies, lookups, revocations])
+        services += Self.named([reporter, anomalies, lookups, revocations, control.pepperWatch])
         services += Self.named(databaseJobs + historyJobs + retentionJobs + accessJobs + usageJobs(reporter, usage))
         services += Self.named([settler, crossingFinisher, history == nil ? nil : backpressure, try subscriptionJob()])
         let demonstration = try await demonstrationService(isResponsible: isResponsible)
         let mailing: [(any Service)?] = [
-            mailer.map { awaited($0.job, in: .deliveries) }, heldResultWatch, rejectionWatch,
+            mailer.map { awaited($0.job(when: node.standing.mayDeliver), in: .deliveries) }, heldResultWatch,
+            rejectionWatch,
         ]
         services += Self.named(mailing + [runSender, liveBoards, demonstration])
         let (http, redis) = (httpServer(), redisServer())
@@ -183,8 +184,20 @@ struct OpenNode {
             try? await gracefulShutdown()
             jobs.stop()
         }
-        services += [.init(waits), .init(deadline)]
+        let stop = deadline.service { [node, context] in await Self.leaveLoadBalancer(node, context.settings) }
+        services += [.init(waits), .init(stop)]
         return services
+    }
+
+    /// Fails `/readyz` and keeps serving, since a request that meets a closing connection is lost.
+    ///
+    /// A standalone node has nobody to leave its clients to, and a cluster on loopback is for trying things out.
+    private static func leaveLoadBalancer(_ node: Node, _ settings: Settings) async {
+        guard let host = settings.cluster.gossip?.host, !IPAddress.isLoopback(host: host),
+            await node.readiness() == .ready
+        else { return }
+        node.standing.announceLeaving()
+        try? await Task.sleep(for: min(.seconds(5), .seconds(settings.shutdownSeconds) / 6))
     }
 
     /// Where webhooks may be sent.

@@ -11,7 +11,7 @@ import Synchronization
 /// Services stop one after the other, servers first. Requests in progress get two thirds of the time; then their connections are closed,
 /// so that the node can still write its last checkpoint. If a service hangs, waiting for a disk or a database, the process exits at the end
 /// of the time. Nothing is lost: everything acknowledged is in the log.
-final class StopDeadline: Service {
+final class StopDeadline: Sendable {
     private let seconds: Int
     private let state = Mutex(State())
 
@@ -25,8 +25,17 @@ final class StopDeadline: Service {
     init(seconds: Int) { self.seconds = seconds }
 
     /// Starts as the last service, and is therefore the first to be stopped.
-    func run() async {
-        try? await gracefulShutdown()
+    ///
+    /// - Parameter leave: what the node does while all its services still run
+    func service(beginningWith leave: @escaping @Sendable () async -> Void) -> any Service {
+        NamedService(description: "the deadline for stopping") {
+            try? await gracefulShutdown()
+            self.begin()
+            await leave()
+        }
+    }
+
+    private func begin() {
         state.withLock { $0.cut = ContinuousClock.now + .seconds(seconds) * 2 / 3 }
         // A second ^C ends the process at once.
         signal(SIGINT, SIG_DFL)

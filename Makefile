@@ -347,7 +347,7 @@ torture-analytics: test-build ## Compare analytics with a plain count of ten mil
 	LAUREL_PLAYS=10000000 .ci/test --timeout 86400 --filter AnalyticsTests
 
 torture-cluster: programs ## Inject faults into a cluster under load (root): ROUNDS=100 kills of owners, LOG_ROUNDS=20 of log leaders, POWER_CUTS=5
-	.ci/install e2fsprogs iproute2 mount nftables openssl postgresql python3 python3-pip python3-yaml util-linux
+	.ci/install e2fsprogs haproxy iproute2 mount nftables openssl postgresql python3 python3-pip python3-yaml util-linux
 	.ci/install-nats
 	$(python) cluster/faults/play.py .build-release/release/laureld .build-nats/nats-server \
 		--pause-limit 1.5 --rounds $(ROUNDS) --log-rounds $(LOG_ROUNDS) --power-cuts $(POWER_CUTS) \
@@ -356,6 +356,10 @@ torture-cluster: programs ## Inject faults into a cluster under load (root): ROU
 		--shards 64 --boards 16 --pause-limit 1.5 --rounds 10 --fault crash-owner:rounds=5 --fault restart-owner:rounds=5)
 	$(if $(ARGS),,$(python) cluster/faults/play.py .build-release/release/laureld .build-nats/nats-server \
 		--shards 64 --boards 256 --pause-limit 1.5 --set cluster-hot-reads=2 --schedule cluster/faults/growing.yaml)
+	$(if $(ARGS),,$(python) cluster/faults/play.py .build-release/release/laureld .build-nats/nats-server \
+		--shards 12 --boards 6 --cuts .)
+	$(if $(ARGS),,$(python) cluster/faults/play.py .build-release/release/laureld .build-nats/nats-server \
+		--shards 12 --boards 6 --rotate)
 
 drill: programs ## Inject each fault of the runbooks, and check the alerts and doctor (root; ARGS="--list" or "nodes.dead_node")
 	.ci/install gcc mount openssl postgresql prometheus python3 python3-pip python3-yaml util-linux

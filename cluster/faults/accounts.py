@@ -14,6 +14,7 @@ import time
 from collections.abc import Callable
 from typing import Any
 
+from network import HUB
 from waiting import eventually
 
 BOARDS = [f"faults-{number}" for number in range(4)]
@@ -33,6 +34,7 @@ class Connection:
     def __init__(self, host: str, key: str, port: int = 8080, seconds: float = PATIENCE) -> None:
         self.host, self.key, self.port, self.seconds = host, key, port, seconds
         self.connection: http.client.HTTPConnection | None = None
+        self.last_outcome = ""
 
     def ask(self, method: str, path: str, body: object = None, once: str = "") -> tuple[int | None, Document]:
         """The status and the document of a response. The status is None without a connection, when nothing was sent."""
@@ -118,9 +120,13 @@ class Load:
     def write(self, node: Connection, board: str, user: str) -> bool:
         """Whether it was acknowledged."""
         began = time.monotonic()
-        fate = self.fate(*node.ask("POST", "/v1/scores/update", {"leaderboard": board, "user": user, "score": 1}))
+        score = {"leaderboard": board, "user": user, "score": 1}
+        status, document = node.ask("POST", "/v1/scores/update", score, once=f"{board}-{user}" * (node.host == HUB))
+        # The load balancer's own errors aren't JSON, and say nothing about the outcome.
+        fate = "unknown" if node.host == HUB and status != 200 and not document else self.fate(status, document)
         with self.lock:
             self.fates[board, user] = fate
+            node.last_outcome = f"{status} {document.get('detail', '')}"
             if fate == "acknowledged":
                 self.times.append((began, time.monotonic()))
         return fate == "acknowledged"

@@ -81,6 +81,19 @@ class Deployment:
         self.spawn("postgres", tools / "postgres", "-D", data, "-F", "-k", "", "-h", HUB, user="postgres")
         eventually(lambda: subprocess.call([tools / "pg_isready", "-q", "-h", HUB, "-U", "postgres"]) == 0, "Postgres is ready")
 
+    def start_balancer(self) -> None:
+        """HAProxy, which routes by /readyz as the checklist says. Its retries are safe, since each score has an idempotency key."""
+        if "balancer" in self.processes:
+            return
+        servers = "".join(f"  server {host.address} {host.address}:8080 check inter 500 fall 2 rise 2\n" for host in self.hosts)
+        (self.directory / "haproxy.cfg").write_text(
+            "global\n  maxconn 500\n  nbthread 1\n"
+            f"listen laurel\n  mode http\n  bind {HUB}:8080\n  balance roundrobin\n  option httpchk GET /readyz\n"
+            "  option redispatch 1\n  retry-on conn-failure empty-response\n"
+            f"  timeout connect 1s\n  timeout client 1m\n  timeout server 15s\n{servers}")
+        self.spawn("balancer", "haproxy", "-f", self.directory / "haproxy.cfg")
+        eventually(lambda: accounts.Connection(HUB, "").ask("GET", "/readyz")[0] == 200, "the load balancer is ready")
+
     def start_server(self, index: int) -> None:
         self.spawn(f"nats-{index + 1}", *self.hosts[index].enter, "chrt", "--batch", "0",
                    self.options.nats_server, "-c", self.folders[index] / "nats.conf")
@@ -136,7 +149,7 @@ class Deployment:
         status, document = node.ask(method, f"/admin/v1/{path}", body)
         if status in (400, 401, 403, 404):
             raise ValueError(f"{method} {path}: {status} {document}")
-        return document if status in (200, 202) else {}
+        return document if status in (200, 201, 202) else {}
 
     def wait_until_balanced(self) -> None:
         """Also waits for the followers: without them, the next fault would be a double one."""
@@ -161,6 +174,14 @@ class Deployment:
         return max((int(epoch), index) for index, log in enumerate(logs) for line in re.findall(r"(?m)^.*this node owns shard 0\b.*", log)
                    for epoch in re.findall(r"epoch\W+(\d+)", line))
 
+    def claim_count(self) -> int:
+        return sum(log.read_text(errors="replace").count("this node owns shard") for log in self.directory.glob("logs/node-*.log"))
+
+    def doctor(self, index: int) -> str:
+        return subprocess.run([
+            *self.hosts[index].enter, self.options.laurel, "doctor", f"--admin=127.0.0.1:{ADMIN_PORT}",
+            f"--token=@{self.folders[index]}/data/operator.key"], capture_output=True, text=True, check=False).stdout
+
     def owner(self) -> int:
         return self.claim()[1]
 
@@ -170,17 +191,26 @@ class Deployment:
 
     # The log
 
-    def ask_log(self, question: str, body: object = None) -> Document:
-        """JetStream's reply to a request about the first stream, from any server."""
-        password = json.loads((self.directory / "cluster/cluster.json").read_text())["settings"]["cluster-log-password"]
+    def log_login(self) -> tuple[str, str]:
+        settings = (self.folders[0] / "laurel.yaml").read_text()
+        user, password = (re.findall(rf'cluster-log-{part}: "(.*)"', settings)[0] for part in ("user", "password"))
+        return user, password
+
+    def tls(self, folder: Path) -> ssl.SSLContext:
+        """With the certificate in this folder."""
         tls = ssl.create_default_context(cafile=self.folders[0] / "cluster-ca.pem")
-        tls.load_cert_chain(self.folders[0] / "node.pem", self.folders[0] / "node.key")
+        tls.load_cert_chain(folder / "node.pem", folder / "node.key")
+        return tls
+
+    def ask_log(self, question: str, body: object = None, stream: int = 0) -> Document:
+        """JetStream's reply to a request about a stream, from any server."""
+        login, tls = self.log_login(), self.tls(self.folders[0])
         text = json.dumps(body).encode() if body is not None else b""
 
         def ask() -> Document | None:
             for host in self.hosts[:SERVERS]:
                 with contextlib.suppress(OSError, ValueError):
-                    reply = jetstream.request(host.address, tls, password, f"$JS.API.STREAM.{question}.LRL-faults-0", text)
+                    reply = jetstream.request(host.address, tls, login, f"$JS.API.STREAM.{question}.LRL-faults-{stream}", text)
                     if "error" not in reply:
                         return reply
             return None
@@ -192,9 +222,9 @@ class Deployment:
         leader: str = eventually(lambda: self.ask_log("INFO").get("cluster", {}).get("leader"), "the log has a leader")
         return int(leader.split("-")[1]) - 1
 
-    def wait_until_current(self) -> None:
+    def wait_until_current(self, stream: int = 0) -> None:
         def is_current() -> bool:
-            replicas = self.ask_log("INFO").get("cluster", {}).get("replicas", [])
+            replicas = self.ask_log("INFO", stream=stream).get("cluster", {}).get("replicas", [])
             return len(replicas) == 2 and all(each.get("current") and not each.get("offline") for each in replicas)
 
         # A deposed leader needs 2 s to discard each uncommitted append, and may have one for every shard.

@@ -14,10 +14,11 @@ def connect(host: str, tls: ssl.SSLContext, seconds: float) -> ssl.SSLSocket:
         return tls.wrap_socket(connection, server_hostname=host)
 
 
-def request(host: str, tls: ssl.SSLContext, password: str, subject: str, body: bytes = b"", seconds: float = 3) -> dict[str, Any]:
+def request(host: str, tls: ssl.SSLContext, login: tuple[str, str], subject: str, body: bytes = b"",
+            seconds: float = 3) -> dict[str, Any]:
     """The reply as JSON. Raises OSError or ValueError if there is none."""
     with connect(host, tls, seconds) as connection, connection.makefile("rb") as file:
-        options = json.dumps({"user": "laurel", "pass": password, "verbose": False, "headers": True, "no_responders": True})
+        options = json.dumps({"user": login[0], "pass": login[1], "verbose": False, "headers": True, "no_responders": True})
         connection.sendall(
             f"CONNECT {options}\r\nSUB laurel.faults 1\r\nPUB {subject} laurel.faults {len(body)}\r\n".encode() + body + b"\r\n")
         while True:

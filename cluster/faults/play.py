@@ -1,7 +1,8 @@
 """Injects faults into a Laurel cluster on this machine under load, and checks that nothing acknowledged is lost.
 
     play.py LAURELD NATS_SERVER [--fault kill-owner] [--fault stop-owner:seconds=8] [--schedule FILE] [--rounds 100]
-            [--log-rounds 20] [--power-cuts 5] [--clients 4] [--shards 1] [--nodes 3] [--seed 1] [--directory DIRECTORY]
+            [--cuts .] [--rotate] [--log-rounds 20] [--power-cuts 5] [--clients 4] [--shards 1] [--nodes 3] [--seed 1]
+            [--directory DIRECTORY]
 
 A schedule is a list in YAML: `- {fault: stop-owner, seconds: 8, rounds: 3}`. `--rounds` is the number of kills of owners, `--log-rounds` of
 kills of the log's leader, `--power-cuts` of power cuts of all disks. Prints a line for each fault and a summary. The exit code is 1 if
@@ -13,6 +14,7 @@ It needs root, for network namespaces and mounts. The directory is removed if al
 import argparse
 import math
 import os
+import re
 import shutil
 import signal
 import sys
@@ -22,9 +24,11 @@ from typing import Any
 
 import accounts
 import claims
+import cuts
 import events
 import faulty
 import network
+import rotation
 from deployment import Deployment
 from pauses import Probes
 
@@ -40,6 +44,8 @@ def parse() -> argparse.Namespace:
     parser.add_argument("--pause-limit", type=float, default=math.inf, help="seconds that writes may pause when a node ends or returns")
     parser.add_argument("--fault", action="append", default=[], help="one of " + ", ".join(faulty.NAMES))
     parser.add_argument("--schedule")
+    parser.add_argument("--cuts", metavar="PATTERN", help="cut the links and ports whose names match, such as 'link-1-2' or '.'")
+    parser.add_argument("--rotate", action="store_true", help="rotate every secret")
     parser.add_argument("--rounds", type=int, default=0)
     parser.add_argument("--log-rounds", type=int, default=0)
     parser.add_argument("--power-cuts", type=int, default=0)
@@ -101,6 +107,15 @@ def play(cluster: Deployment, load: accounts.Load, plan: Plan) -> dict[str, list
             times.setdefault(f"{name}, {what}", []).append(seconds)
         print(f"{number}/{len(plan)} {name}:", *(f"{what} {seconds:.2f} s," for what, seconds in taken.items()),
               f"{load.acknowledged_count()} acknowledged so far", flush=True)
+    for cut in cuts.all_cuts(load.hosts) if cluster.options.cuts else []:
+        if re.search(cluster.options.cuts, cut.name):
+            cluster.start_balancer()
+            taken = cuts.play(cut, cluster, load)
+            print(f"{cut.name}:", ", ".join(f"{what} {seconds:.1f} s" for what, seconds in taken.items()), flush=True)
+            cluster.wait_until_balanced()
+    if cluster.options.rotate:
+        cluster.start_balancer()
+        rotation.play(cluster, load)
     load.wait_for_writes(50)
     return times
 
@@ -129,7 +144,7 @@ def report(load: accounts.Load, prizes: claims.Claims, times: dict[str, list[flo
     for name, keys in {**result, "stale": load.stale}.items():
         for key in keys[:5]:
             print(f"  {name}: {'/'.join(key)}")
-    for text in load.surprises[:5]:
+    for text in load.surprises[:20]:
         print(f"  unexpected: {text}")
     return not any(result.values()) and not load.stale and not load.surprises
 
@@ -138,7 +153,7 @@ def main() -> None:
     options = parse()
     accounts.BOARDS[:] = [f"faults-{number}" for number in range(options.boards)]
     plan = schedule(options)
-    if not plan:
+    if not plan and not options.cuts and not options.rotate:
         sys.exit("there is nothing to do")
     if os.geteuid() != 0:
         sys.exit("network namespaces need root")
@@ -157,7 +172,7 @@ def main() -> None:
         for board in accounts.BOARDS:
             accounts.make_board(load.connect()[0], board)
         # A batch of winners lasts for half a minute.
-        prizes = claims.Claims(load, batches=len(plan))
+        prizes = claims.Claims(load, batches=len(plan) + (30 if options.cuts else 3 * options.rotate))
         load.start()
         times = play(cluster, load, plan)
         load.stop()

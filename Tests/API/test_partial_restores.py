@@ -126,6 +126,19 @@ class Leaderboards(BoardTest):
         self.restore("--replace")
         self.assertEqual(self.ranks(), {"ann": 1})
 
+    def test_a_player_who_was_struck_and_erased_gets_no_place(self) -> None:
+        for board, closes_first in (("struck-closed", True), ("struck-open", False)):
+            self.start(board, DAILY, cheat=90, ann=50)
+            if closes_first:
+                self.next_day()
+            self.back_up()
+            self.strike("cheat", 90)
+            if not closes_first:
+                self.next_day()
+            self.erase("cheat")
+            self.assertNotIn("pays no more", self.restore("--replace"))
+            self.assertEqual((self.ranks(), self.erased_places()), ({"ann": 1}, {}))
+
     def test_an_erased_player_keeps_a_place_only_in_seasons_that_had_closed(self) -> None:
         windows = [{"name": "day", "every": "day"}, {"name": "week", "every": "week"}]
         rewards = [{"name": "gold", "rank": 1, "window": window["name"]} for window in windows]

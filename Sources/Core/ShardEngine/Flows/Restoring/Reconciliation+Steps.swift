@@ -28,6 +28,9 @@ extension Reconciliation {
         }
         followTestClock(&record)
         shard.broadcast(.partialRestore(self), into: &record)
+        for paid in ownCopies.first?.commitments.seasons ?? [] {
+            removeStruckEntry(among: pending, from: paid, &record)
+        }
         repeatErasures(pending, banTraces: traces, &record)
         // These aren't members, but bans still apply to them.
         let absent = erasures.filter { $0.kind != .complete }.map(\.user) + whole.members.pseudonyms
@@ -62,6 +65,24 @@ extension Reconciliation {
             count = erasures.count { $0.at < closing }
         }
         return count
+    }
+
+    /// An erasure deletes a player's strikes. Only the content of a paid season still shows that one took their entry out.
+    private func removeStruckEntry(
+        among erasures: ArraySlice<ErasureList.Erasure>, from paid: Commitments.PaidSeason,
+        _ record: inout RecordBuilder
+    ) {
+        guard let board = whole.board(named: paid.name), board.content != paid.content else { return }
+        for user in erasures.map(\.user) {
+            guard let slot = whole.members.find(user).flatMap(board.slot) else { continue }
+            var rest = board.content
+            rest -= board.hash(of: slot)
+            guard rest == paid.content else { continue }
+            for owner in wholeAndLevels where owner.storedEntry(of: user, in: paid.name) != nil {
+                shard.rewriteEntry(of: user, in: paid.name, of: owner, to: nil, into: &record)
+            }
+            return
+        }
     }
 
     private func repeatErasures(

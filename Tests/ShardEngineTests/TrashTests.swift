@@ -96,7 +96,9 @@ struct TrashTests {
         harness.checkpoint()
         try harness.restart()
         let walk = TrashWalk(includingUndeleted: true)
-        while case let missing = harness.shard.deleting.missing(for: walk, in: "p"), !missing.isEmpty {
+        while case let missing = harness.shard.deleting.missing(for: walk, erasing: Array("ann".utf8), in: "p"),
+            !missing.isEmpty
+        {
             try harness.load(missing)
         }
         _ = harness.command { shard, record throws(Refusal) in

@@ -203,7 +203,7 @@ extension TestProject {
         try change(directory) { $0.eraseProfile(of: user, in: name, keepsResets: isByPlayer, into: &$1) }
         for harness in cluster.all {
             var walk = TrashWalk(includingUndeleted: true, kind: kind)
-            while let key = try harness.loading({ $0.deleting.missing(for: walk, in: name) })
+            while let key = try harness.loading({ $0.deleting.missing(for: walk, erasing: user, in: name) })
                 .commit({ try $0.deleting.eraseFromTrash(user, walk, in: name, into: &$1) })
             {
                 walk.last = key.id

@@ -73,7 +73,7 @@ package struct TrashErasureRequest: LeaderboardChange, Hashable, FieldCoded {
     package var walk: TrashWalk
 
     package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] {
-        shard.deleting.missing(for: walk, in: key.project)
+        shard.deleting.missing(for: walk, erasing: user, in: key.project)
     }
 
     package func apply(to shard: Shard, into record: inout RecordBuilder) throws(Refusal) -> [LeaderboardKey] {

@@ -21,12 +21,14 @@ extension Deleting {
     private static let undeletionMemory = Duration.seconds(24 * 60 * 60)
 
     /// The pieces to load for `eraseFromTrash`.
-    package func missing(for walk: TrashWalk, in project: String) -> [MissingPiece] {
+    package func missing(for walk: TrashWalk, erasing user: [UInt8], in project: String) -> [MissingPiece] {
         guard let key = next(in: walk, of: project) else { return [] }
         let live =
             undeleted(in: walk, of: project).contains(key)
             ? shard.missing(for: key) : shard.missingWhole(key).map { [$0] } ?? []
-        return live + shard.trash.missing(of: shard.numbers.trash.copies(of: key))
+        let pieces = live + shard.trash.missing(of: shard.numbers.trash.copies(of: key))
+        guard pieces.isEmpty else { return pieces }
+        return wholes(of: key, in: walk).flatMap { shard.runs.missing(toErase: user, from: $0) }
     }
 
     /// Erases a player from the leaderboards with the next id, and returns their key. Nil if there is none.
@@ -36,12 +38,10 @@ extension Deleting {
         throws(Refusal) -> LeaderboardKey?
     {
         guard let key = next(in: walk, of: project) else { return nil }
-        let live: [LeaderboardKey] = undeleted(in: walk, of: project).contains(key) ? [key] : []
         // By the second walk, the served leaderboard may have lost the ban.
         if !walk.includesUndeleted { try shard.clearing.carryBan(of: user, toCopiesOf: key, into: &record) }
-        for target in shard.numbers.trash.copies(of: key).map(\.trashKey) + live {
-            guard let whole = shard.numbers[target].map(shard.residentLeaderboard), whole.kind.mayOwnLevels
-            else { continue }
+        for whole in wholes(of: key, in: walk) {
+            try shard.runs.withdrawUndecidedPlaces(of: user, in: whole, &record)
             _ = try shard.erase(user, fromWhole: whole, walk.kind, into: &record)
         }
         return key
@@ -60,6 +60,13 @@ extension Deleting {
             key, deletedAt: record.time, expiresAt: needed.advanced(by: Self.undeletionMemory),
             entryCount: TombstoneKind.undeletion.rawValue)
         _ = shard.tombstones.create(tombstone, into: &record)
+    }
+
+    /// Precondition: they are in memory.
+    private func wholes(of key: LeaderboardKey, in walk: TrashWalk) -> [Leaderboard] {
+        let live: [LeaderboardKey] = undeleted(in: walk, of: key.project).contains(key) ? [key] : []
+        let keys: [LeaderboardKey] = shard.numbers.trash.copies(of: key).map(\.trashKey) + live
+        return keys.compactMap { shard.numbers[$0].map(shard.residentLeaderboard) }.filter(\.kind.mayOwnLevels)
     }
 
     private func undeleted(in walk: TrashWalk, of project: String) -> [LeaderboardKey] {

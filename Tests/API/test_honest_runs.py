@@ -59,6 +59,33 @@ class Tickets(RunTest):
         self.clock("2031-03-10T00:11:00Z")
         self.assertEqual(self.state(**LAST_WEEK), "settled")
 
+    def test_an_early_end_waits_for_the_tickets_that_were_issued(self):
+        self.begin("2031-03-05T12:00:00Z", windows=DAYS, dimensions=TRACKS, runs=DAILY | {"recordings": "after_season"})
+        alps, day = {"dimensions": {"track": "alps"}}, {"window": "day", "season": "2031-03-05"}
+        self.finish("bob", 100, **alps)
+        ticket = self.start("ann", **alps)
+        self.do("POST /seasons/end", window="day")
+        self.clock("2031-03-05T12:50:00Z")
+        self.node.restart(orderly=True)
+        self.assertEqual(self.node.on(self.board, "GET /entries/bob/attachment", key=player("ann"), **day)["code"], "recording_withheld")
+        self.finish("ann", 900, ticket, **alps)
+        for level in (None, "track:alps"):
+            self.assertEqual(self.top(**day, dimension=level), {"ann": 900, "bob": 100})
+        self.clock("2031-03-05T13:02:00Z")
+        self.assertEqual(self.state(**day), "settled")
+
+    def test_a_shorter_grace_waits_for_the_tickets_that_were_issued(self):
+        self.begin(windows=DAYS, runs=DAILY)
+        self.finish("bob", 100)
+        ticket = self.start("ann")
+        self.node.catch_up("feed")
+        self.do(f"POST /replays/{self.do('POST /replays', {'windows': [DAYS[0] | {'grace': 0}, *WEEKS]})['id']}/adopt")
+        self.node.catch_up("feed", "replays")
+        self.clock(MONDAY)
+        self.finish("ann", 900, ticket)
+        for season in ({"window": "day", "season": "2031-03-09"}, LAST_WEEK):
+            self.assertEqual(self.top(**season), {"ann": 900, "bob": 100})
+
     def test_the_only_run_of_a_week_opens_it(self):
         self.begin(windows=DAYS, runs=DAILY)
         ticket = self.start("ann")
@@ -277,6 +304,19 @@ class LateVerdicts(RunTest):
             for query in ({}, LAST_WEEK, LAST_WEEK | {"dimension": "track:alps"}):
                 self.assertEqual(list(self.top(**query)), expected, (tie, query))
                 self.assertEqual(self.do("GET /entries/bob/attachment", **query), {"moves": 1})
+
+    def test_a_tie_outlasts_the_week_for_which_a_decided_run_is_kept(self):
+        self.begin(windows=DAYS, runs=DAILY | {"verify": VERIFY["verify"] | {"wait_seconds": 30 * 86_400}})
+        tickets = {user: self.start(user) for user in ("ann", "bob")}
+        self.clock(MONDAY)
+        first, second = [self.finish(user, 9, ticket) for user, ticket in tickets.items()]
+        self.decide(second)
+        self.clock("2031-03-20T00:00:00Z")
+        self.assertIsNone(self.do(f"GET /runs/{second['run']}").get("expires_at"))
+        self.decide(first)
+        self.assertEqual(list(self.top(**LAST_WEEK)), ["ann", "bob"])
+        self.clock("2031-03-22T00:00:00Z")
+        self.assertEqual(self.node.on(self.board, f"GET /runs/{second['run']}")["code"], "run_not_found")
 
     def test_the_later_of_two_runs_at_one_instant_is_the_latest(self):
         self.begin(windows=DAYS, columns=[{"operator": "latest"}], runs=DAILY | VERIFY)

@@ -133,6 +133,33 @@ class RunChanges(BoardTest):
         self.node.restart(orderly=False)
         self.assertEqual((self.claim("bob"), self.erased_places()), ("gold", {}))
 
+    def test_an_erasure_reaches_an_undecided_winner_in_the_trash(self) -> None:
+        self.begin("trashed", verify(1), ann=9, bob=5)
+        self.finish("eva", 7)
+        self.clock("2031-03-04T12:00:00Z")
+        self.do("PUT /hidden/ann")
+        self.assertEqual(self.claim("eva"), "claims_held")
+        self.node.catch_up("due_work")
+        self.do("DELETE")
+        self.node.restart(orderly=True)
+        self.erase("eva")
+        self.node.restart(orderly=False)
+        self.do("POST /undelete")
+        self.assertEqual((self.claim("bob"), self.erased_places()), ("gold", {}))
+        self.assertEqual(self.scores(self.board, **DAY, dimension="track:alps"), {"bob": 5})
+
+    def test_a_rejection_does_not_undo_a_correction(self) -> None:
+        self.board = "corrected"
+        self.create(self.board, now="2031-03-03T23:30:00Z", windows=[DAYS[0] | {"grace": 7200}], runs=verify(1),
+                    dimensions=[{"name": "track", "of": "run"}])
+        self.trust(top=99, ann=8)
+        self.clock("2031-03-04T00:30:00Z")
+        self.trust(top=99)
+        self.submit(self.board, "ann", 2, operator="set", **ALPS)
+        self.decide(self.finish("ann", 3), "reject")
+        for query in ({}, {"dimension": "track:alps"}):
+            self.assertEqual(self.scores(self.board, **query), {"top": 99, "ann": 2})
+
     def test_a_rejection_after_a_strike_falls_back_to_an_older_score(self) -> None:
         self.begin("older", verify(1), top=99, ann=3, bob=2)
         self.trust(ann=5, bob=4)

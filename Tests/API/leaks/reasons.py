@@ -68,4 +68,4 @@ JOBS = {
 }
 OPERATOR_JOBS = {
     "name resolution", "reloading the regions file", "reading operator orders", "the demo", "history polling", "comparing settings",
-    "checking the databases", "recording the log's position", "storing the installation's ID in the log"}
+    "checking the databases", "checking the pepper", "recording the log's position", "storing the installation's ID in the log"}

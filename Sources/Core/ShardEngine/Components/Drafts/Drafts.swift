@@ -80,6 +80,8 @@ package struct Drafts {
                 var closesAt = end.advanced(by: window.grace)
                 if whole !== leaderboard, let index = whole.index(ofSeason: slot.season.id, window: slot.window) {
                     closesAt = whole.seasons[index].closesAt
+                } else if let former = current.windows.first(where: { $0.name == window.name }) {
+                    closesAt = whole.closing(closesAt, honouringTicketsUntil: end.advanced(by: former.grace))
                 }
                 let operation = EndSeasonOperation(
                     leaderboard: leaderboard.number, window: window.name, season: slot.season.id, end: end,

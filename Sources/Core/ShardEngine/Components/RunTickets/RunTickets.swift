@@ -40,9 +40,23 @@ package struct RunTickets {
 
     /// The season to which a ticket's run belongs. Nil if it counts wherever it ends.
     func season(at time: Timestamp, hasUsedAttempt: Bool, in whole: Leaderboard) -> PlayedSeason? {
-        let contest = whole.form.definition.contest
-        return PlayedSeason(
-            of: contest.runs?.window ?? (hasUsedAttempt ? contest.tournament?.window : nil), at: time, in: whole)
+        PlayedSeason(of: whole.ticketWindow(hasUsedAttempt: hasUsedAttempt), at: time, in: whole)
+    }
+
+    /// When a season closes if it gets a new end.
+    func closing(
+        of slot: Leaderboard.SeasonSlot, endingAt end: Timestamp, in window: WindowDefinition, of whole: Leaderboard
+    ) -> Timestamp {
+        let usesAttempt = whole.form.definition.contest.runs?.options.usesAttemptAtStart == true
+        let wanted = end.advanced(by: window.grace)
+        guard window.name == whole.ticketWindow(hasUsedAttempt: usesAttempt) else { return wanted }
+        return whole.closing(wanted, honouringTicketsUntil: slot.closesAt)
+    }
+
+    /// For a ticket that belongs to a season. It logs at most once a minute.
+    func noteIssue(of ticket: Ticket, in whole: Leaderboard, _ record: inout RecordBuilder) {
+        let key = TicketNote.used(expiringBy: ticket.expiresAt)
+        if !whole.members.notes.contains(prefix: key) { shard.setNote(key, [], in: whole, &record) }
     }
 
     func isUsed(_ ticket: Ticket, in whole: Leaderboard) -> Bool { whole.members.notes[TicketNote.used(ticket)] != nil }

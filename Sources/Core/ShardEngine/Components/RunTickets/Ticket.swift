@@ -77,7 +77,7 @@ enum TicketNote {
         used(expiringBy: ticket.expiresAt) + withUnsafeBytes(of: ticket.id.littleEndian) { Array($0) }
     }
 
-    /// The prefix of one minute's notes.
+    /// The prefix of one minute's notes. As a note of its own, it says that a season's tickets expire by then.
     static func used(expiringBy time: Timestamp) -> [UInt8] {
         let minute = UInt32(clamping: (time.milliseconds + 59_999) / 60_000)
         return allUsed + withUnsafeBytes(of: minute.bigEndian) { Array($0) }
@@ -89,8 +89,27 @@ enum TicketNote {
 
 extension Leaderboard {
     /// When the next used tickets can be forgotten, by its own clock.
-    var nextTicketSweep: Timestamp? {
-        guard form.hasRunRule, hasNotes, let key = members.notes.firstKey(from: TicketNote.allUsed),
+    var nextTicketSweep: Timestamp? { ticketExpiry(from: TicketNote.allUsed) }
+
+    /// The window to whose seasons tickets belong.
+    func ticketWindow(hasUsedAttempt: Bool) -> String? {
+        let contest = form.definition.contest
+        return contest.runs?.window ?? (hasUsedAttempt ? contest.tournament?.window : nil)
+    }
+
+    /// A closing that a studio brings forward, but not past the tickets that were issued under the former one.
+    func closing(_ wanted: Timestamp, honouringTicketsUntil former: Timestamp) -> Timestamp {
+        var closing = wanted
+        while closing < former,
+            let later = ticketExpiry(from: TicketNote.used(expiringBy: closing.advanced(by: .milliseconds(1))))
+        {
+            closing = min(later, former)
+        }
+        return closing
+    }
+
+    private func ticketExpiry(from first: [UInt8]) -> Timestamp? {
+        guard form.hasRunRule, hasNotes, let key = members.notes.firstKey(from: first),
             key.starts(with: TicketNote.allUsed)
         else { return nil }
         let minute: Int64 = key.dropFirst().prefix(4).reduce(0) { $0 << 8 | Int64($1) }

@@ -50,8 +50,9 @@ struct StoredRun: FieldCoded {
         Self.init, .value(\.run), .count(\.number), .bytes(\.terms), .bytes(\.lateSeasons), .value(\.wait),
         .value(\.reserved), .texts(\.formerValues))
 
-    /// When it expires or is deleted, in the leaderboard's time.
-    var dueAt: Timestamp? { run.state.isFinal ? run.decidedAt?.advanced(by: Self.retention) : run.expiresAt }
+    /// When it expires or is deleted, in the leaderboard's time. From log revision 4 on, a decided run can have
+    /// `expiresAt` too, which puts its deletion off.
+    var dueAt: Timestamp? { run.expiresAt ?? (run.state.isFinal ? run.decidedAt?.advanced(by: Self.retention) : nil) }
 
     var attributes: [UInt8] { run.attributes.flatMap { Submission.lateSeason($0.value, of: $0.name) } }
 

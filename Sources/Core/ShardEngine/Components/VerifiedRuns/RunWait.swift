@@ -66,9 +66,11 @@ extension Leaderboard {
 
     /// The seasons that a run would enter now.
     func openSlots(for stored: StoredRun) -> [SeasonSlot] {
-        slots(at: stored.run.at).filter {
-            !$0.isClosed && !$0.isDraft && form.windowNames.contains($0.window) && !showsAllTime($0.window)
-                && stored.counts(in: $0)
-        }
+        playedSlots(at: stored.run.at).filter { !$0.isClosed && stored.counts(in: $0) }
+    }
+
+    /// Without snapshots, removed windows and the other side of a re-ranking.
+    func playedSlots(at time: Timestamp) -> [SeasonSlot] {
+        slots(at: time).filter { !$0.isDraft && form.windowNames.contains($0.window) && !showsAllTime($0.window) }
     }
 }

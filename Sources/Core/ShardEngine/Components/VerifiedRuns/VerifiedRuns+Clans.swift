@@ -67,11 +67,16 @@ extension VerifiedRuns {
     }
 
     /// Deletes a decided run. The player's waiting runs take over the values in which an accepted one overrules them.
-    func retire(_ id: RunID, in whole: Leaderboard, _ record: inout RecordBuilder) {
-        defer { delete(id, in: whole, &record) }
-        guard let old = whole.storedRun(id), old.run.state == .accepted, !old.wait.values.isEmpty,
-            !whole.wasCleared(old)
-        else { return }
+    ///
+    /// Returns false if the record has no room for that. The run then stays, and the call can be repeated.
+    func retire(_ id: RunID, in whole: Leaderboard, _ record: inout RecordBuilder) -> Bool {
+        if let old = whole.storedRun(id), !passValues(of: old, in: whole, &record) { return false }
+        delete(id, in: whole, &record)
+        return true
+    }
+
+    private func passValues(of old: StoredRun, in whole: Leaderboard, _ record: inout RecordBuilder) -> Bool {
+        guard old.run.state == .accepted, !old.wait.values.isEmpty, !whole.wasCleared(old) else { return true }
         for waiting in whole.numberedRuns(in: [.pending, .review], of: old.run.user) {
             guard var stored = whole.storedRun(waiting.id) else { continue }
             let shared = whole.openSlots(for: stored).filter(old.counts).map(\.window)
@@ -79,12 +84,12 @@ extension VerifiedRuns {
                 guard shared.contains(own.window), old.overrules(own, of: stored) else { return own }
                 return old.value(of: own.dimension, in: own.window) ?? own
             }
-            guard values.encoded != stored.wait.values.encoded,
-                record.hasRoom(for: stored.encoded.count + values.encoded.count + record.room.runByteCountMax)
-            else { continue }
+            if values.encoded == stored.wait.values.encoded { continue }
             stored.wait.values = values
+            guard record.hasRoom(for: stored.encoded.count + record.room.runByteCountMax) else { return false }
             save(stored, in: whole, &record)
         }
+        return true
     }
 }
 

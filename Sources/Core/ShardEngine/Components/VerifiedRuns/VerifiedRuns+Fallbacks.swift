@@ -24,8 +24,7 @@ extension VerifiedRuns {
         guard let before else { return }
         let new = describe(operation, as: id, in: whole)
         var replaced: [UnverifiedScore] = []
-        let accepted =
-            id == nil ? [] : whole.runIDs(in: .accepted, of: new.user).compactMap { whole.storedRun($0)?.run }
+        lazy var accepted: [Run] = whole.runIDs(in: .accepted, of: new.user).compactMap { whole.storedRun($0)?.run }
         for var old in before {
             let holders = old.entry.map { whole.unverifiedScores(of: new.user, matching: $0, on: old.level) } ?? []
             for holder in holders where !replaced.contains(where: { $0.run == holder.run }) { replaced.append(holder) }
@@ -228,6 +227,7 @@ extension VerifiedRuns {
                 let isSnapshot = slot.map { whole.showsAllTime($0.window) } ?? false
                 let source = RankedEntry(level: level, season: isSnapshot ? nil : slot?.name)
                 var candidates = fallback(in: source, of: user, by: scoring, whole).map { [$0] } ?? []
+                let fallsBack = !candidates.isEmpty && lastClear == nil
                 // A window that a replay has added since has no fallback of its own.
                 if let slot, !isSnapshot, !score.seasons.contains(slot.name) {
                     candidates += ([nil] + score.seasons.map(Optional.some)).compactMap {
@@ -257,8 +257,8 @@ extension VerifiedRuns {
                     }
                 }
                 candidates.removeAll { isSnapshot && $0.at >= slot?.closesAt ?? .never }
-                // An entry in an open season needs an all-time entry.
-                for open in owner.seasons where slot == nil && !open.isClosed && !open.isDraft {
+                // An entry in an open season needs an all-time entry. But a correction may have replaced it there.
+                for open in owner.seasons where slot == nil && !fallsBack && !open.isClosed && !open.isDraft {
                     if let entry = remaining(in: owner, open.name) { candidates.append(entry) }
                 }
                 var entry = best(of: candidates, in: whole)

@@ -93,7 +93,12 @@ package struct VerifiedRuns {
         _ stored: StoredRun, as state: Run.State, reason: String?, keepingRecording: Bool = true, in whole: Leaderboard,
         _ record: inout RecordBuilder
     ) {
-        if let surplus = whole.surplusRun(of: stored.run.user) { retire(surplus, in: whole, &record) }
+        // The second makes up for one that had to stay.
+        for _ in 0..<2 {
+            guard let surplus = whole.surplusRun(of: stored.run.user), retire(surplus, in: whole, &record) else {
+                break
+            }
+        }
         var stored = stored
         (stored.run.state, stored.run.reason, stored.run.decidedAt) = (state, reason, whole.time(at: record.time))
         stored.run.expiresAt = nil
@@ -133,6 +138,7 @@ extension Leaderboard {
     func shownRun(_ id: RunID) -> Run? {
         guard var run = storedRun(id)?.run else { return nil }
         run.display = form.definition.display(of: run.score)
+        if run.state.isFinal { run.expiresAt = nil }
         return run
     }
 

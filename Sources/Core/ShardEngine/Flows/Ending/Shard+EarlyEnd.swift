@@ -8,7 +8,7 @@ package import ShardModel
 // After an early end, what is left of the season in the calendar is a season of its own: `2026-W47.2` follows `2026-W47`.
 extension Shard {
     /// Ends the running season of a window with this moment, and returns it. It is sealed like any other, after the
-    /// window's grace period.
+    /// window's grace period and the tickets of its runs.
     ///
     /// - Parameter id: the season that is meant; if another one is running, nothing changes
     package func endSeason(
@@ -30,7 +30,8 @@ extension Shard {
         // A repetition within that millisecond gets the same response as a later one.
         if slot.season.end == end { throw .unknownSeason }
         try record.reserve(byteCount(toSetEndOf: slot.name, in: leaderboard, &record))
-        setEnd(end, ofSeason: slot.season.id, of: window, in: leaderboard, into: &record)
+        let closing = tickets.closing(of: slot, endingAt: end, in: window, of: leaderboard)
+        setEnd(end, closingAt: closing, ofSeason: slot.season.id, of: window, in: leaderboard, into: &record)
         return SeasonDescription(
             window: name, season: leaderboard.seasons[index].season, entryCount: slot.board?.visibleCount ?? 0,
             isClosed: false)

@@ -64,7 +64,9 @@ extension Shard {
             setNote(Note.seasonID(ofEvent: event.name), Array(id.utf8), in: leaderboard, &record)
         }
         if let slot = leaderboard.seasons.first(where: { $0.window == event.name }), let end = event.new.season.end {
-            setEnd(end, ofSeason: slot.season.id, of: event.new.window, in: leaderboard, into: &record)
+            let closing = tickets.closing(of: slot, endingAt: end, in: event.new.window, of: leaderboard)
+            setEnd(
+                end, closingAt: closing, ofSeason: slot.season.id, of: event.new.window, in: leaderboard, into: &record)
         }
     }
 }

@@ -20,8 +20,14 @@ struct RunExpiry: TimedWork {
             if handedOver != nil {
                 stored.run.state = .review
                 shard.runs.save(stored, in: whole, &record)
+            } else if stored.run.state == .accepted, shard.mayWrite(revision: 4),
+                whole.members.notes.contains(prefix: Note.waitingRuns(at: stored.run.at))
+            {
+                // Its number decides a tie with the run that waits.
+                stored.run.expiresAt = whole.time(at: record.time).advanced(by: .seconds(86_400))
+                shard.runs.save(stored, in: whole, &record)
             } else if stored.run.state.isFinal {
-                shard.runs.retire(id, in: whole, &record)
+                guard shard.runs.retire(id, in: whole, &record) else { return count + 1 }
             } else if stored.run.isRanked {
                 // An outage of the verifier must not remove honest entries.
                 (stored.run.state, stored.run.expiresAt) = (.review, nil)

@@ -53,8 +53,6 @@ extension Verifying {
         (stored.run.isRanked, stored.run.isDecidedByModerator) = (false, false)
         shard.runs.enqueue(stored, for: verifier, in: whole, &record)
         result.count += 1
-        if whole.slots(at: stored.run.at).contains(where: { $0.isClosed && !whole.showsAllTime($0.window) }) {
-            result.lateCount += 1
-        }
+        if whole.playedSlots(at: stored.run.at).contains(where: \.isClosed) { result.lateCount += 1 }
     }
 }

@@ -61,6 +61,7 @@ extension Verifying {
         else { throw .objection(.busy) }
         if !level.isEmpty { text += "\(IssuedTicket.levelMark)\(base64URL(level))" }
         if let round, let seating { try shard.tournaments.start(issued, with: seating, of: user, in: round, &record) }
+        if season != nil { shard.tickets.noteIssue(of: issued, in: whole, &record) }
         if let season, season.lastInstant < issued.expiresAt { keepOpen(with: season, in: whole, &record) }
         return IssuedTicket(text: text, seed: issued.seed, expiresAt: issued.expiresAt)
     }

@@ -6,7 +6,7 @@ struct PlayedSeason {
     let name: SeasonName
     let start: Timestamp
     let lastInstant: Timestamp
-    /// The end of its grace period.
+    /// The end of its grace period, or of the tickets that it waits for.
     let closesAt: Timestamp
 
     /// Nil without a window, or if that has no season at the time.
@@ -17,7 +17,13 @@ struct PlayedSeason {
         let slot = whole.index(ofSeasonAt: time, window: name).map { whole.seasons[$0] }
         (self.name, start) = (SeasonName(window: name, id: season.id), season.start)
         lastInstant = Timestamp(milliseconds: (season.end ?? .never).milliseconds - 1)
-        // The slot of a backfill closes after the grace period.
-        closesAt = slot?.isClosed == true ? time : min(window.closing(of: season) ?? .never, slot?.closesAt ?? .never)
+        let planned = window.closing(of: season) ?? .never
+        if let slot, !slot.isClosed {
+            // These stay open, but not for players.
+            let isPostponed = whole.isBackfill(slot) || Components.isPostponed(slot, of: whole)
+            closesAt = isPostponed ? min(planned, slot.closesAt) : slot.closesAt
+        } else {
+            closesAt = slot == nil ? planned : time
+        }
     }
 }

@@ -15,18 +15,20 @@ extension Shard {
     }
 
     /// Changes the end of an open season, also in the levels and the draft.
+    ///
+    /// - Parameter closing: nil for the end of the grace period
     func setEnd(
-        _ end: Timestamp, ofSeason id: String, of window: WindowDefinition, in leaderboard: Leaderboard,
-        into record: inout RecordBuilder
+        _ end: Timestamp, closingAt closing: Timestamp? = nil, ofSeason id: String, of window: WindowDefinition,
+        in leaderboard: Leaderboard, into record: inout RecordBuilder
     ) {
+        let closesAt = closing ?? end.advanced(by: window.grace)
         for number in [leaderboard.number] + levelNumbers(of: leaderboard) {
             let board = residentLeaderboard(number)
             guard let index = board.index(ofSeason: id, window: window.name), !board.seasons[index].isClosed else {
                 continue
             }
             let operation = EndSeasonOperation(
-                leaderboard: number, window: window.name, season: id, end: end,
-                closesAt: end.advanced(by: window.grace))
+                leaderboard: number, window: window.name, season: id, end: end, closesAt: closesAt)
             _ = apply(log(operation, into: &record))
         }
     }

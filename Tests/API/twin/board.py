@@ -297,7 +297,7 @@ class Board(BoardState):
         """Begins an erasure, which moves no place and ends no hold. Returns the stand-in that takes over the rows and open reviews."""
         moderation, sealed = self.moderation, [season for season in self.seasons() if season.is_sealed]
         count = max((season.review_count for season in sealed + self.snapshots.taken
-                     if self.definition["groups"] or self.settles(season) or self.keeps_level_places()), default=0)
+                     if self.keeps_places(season)), default=0)
         reviews, is_banned = [review for review in moderation.undecided(count) if review.user == user], user in moderation.disqualified(0)
         if is_banned and not reviews:
             return None

@@ -164,6 +164,10 @@ class BoardState:
         has_duration = season.window in self.windows and bool(self.windows[season.window].duration)
         return self.has_result(season) or (season.is_sealed and not season.is_backfill and has_duration)
 
+    def keeps_places(self, season: Season) -> bool:
+        return bool(self.definition["groups"] or self.settles(season) or self.definition.get("standings")
+                    or (season not in self.snapshots.taken and self.rules(season).get("standings")))
+
     def keeps_level_places(self) -> bool:
         """Whether standings or rewards depend on the levels of a closed season."""
         return bool(self.definition.get("standings")) or any(

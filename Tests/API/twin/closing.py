@@ -38,7 +38,7 @@ def close(board: Board, season: Season, now: datetime) -> None:
         season.hold = definition.get("hold_claims") or ("runs" if payout.withheld else None)
         if not payout.must_wait():
             payout.settle("closing")
-            season.claimable_since = season.seals_at
+            season.claimable_since = min(now, season.overtime) if season.overtime else season.seals_at
     elif not season.is_backfill:
         conclude(board, season, now)
 

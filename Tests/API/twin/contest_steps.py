@@ -10,6 +10,7 @@ from twin.definitions import VALUES, changeable_rules, managing_rules, some, win
 from twin.entries import RefusedError, text
 from twin.moderation_steps import ModerationSteps
 from twin.rewards import Payout, payouts
+from twin.runs import RunBoard
 from twin.seasons import Season
 
 
@@ -87,8 +88,10 @@ class ContestSteps(ModerationSteps):
         """The clocks move afterwards, because the node seals the season a moment after its answer."""
         name, window = self.chance.choice(list(self.board.windows.items()))
         season = window.at(self.now)
-        if season.seals_at and not season.is_sealed and self.now < season.end:
+        if (closing := season.seals_at) and not season.is_sealed and self.now < season.end:
             self.check("POST /seasons/end", lambda: window.end_early(season, self.now), window=name)
+            if isinstance(self.board, RunBoard):
+                self.board.honour_tickets(season, closing)
             self.audited["season.end"] += 1
             if "runs" in self.features:
                 # Otherwise its wait for runs could begin on either side of that hour.

@@ -29,6 +29,8 @@ class Run:
     """As they were when it arrived, if it had to wait."""
     id: str | None = None
     """Without a ticket, it is unknown until a list has shown it."""
+    former_scores: list[Score] = field(default_factory=list)
+    """As it was ranked before each reopening. A strike of one still keeps it out."""
     seat: Seat | None = None
     state: str = "unverified"
     reason: str | None = None
@@ -49,6 +51,10 @@ class Run:
     """The value of its entry for a season and a dimension, once no later change can reach that."""
     moves: set[tuple[Season, str]] = field(default_factory=set)
     """Those of them that it names itself, in time to take an existing entry along."""
+
+    @property
+    def is_struck(self) -> bool:
+        return any(score.is_struck for score in self.former_scores)
 
     def holds(self, entry: Entry | None) -> bool:
         return bool(entry and entry.metadata == self.score.body["metadata"])

@@ -9,7 +9,7 @@ from laureld import Document
 from twin.closing import pass_time
 from twin.comparison import difference
 from twin.definitions import LEVELS, changeable_run_rules, has_tyres, some
-from twin.entries import Entry, as_dimensions, levels_in, text
+from twin.entries import Entry, as_dimensions, dimension_of, levels_in, text
 from twin.guest_steps import GuestSteps
 from twin.rewards import Payout, conclude, payouts
 from twin.run import FINAL, WAITING, Run
@@ -358,7 +358,7 @@ class RunSteps(GuestSteps):
             # The server's clock keeps running, so the last hour is uncertain.
             if run.decided_at and (rest := run.decided_at + RETENTION - self.now) < timedelta(minutes=30):
                 board.retire(run)
-                if rest > timedelta(minutes=-30):
+                if rest > timedelta(minutes=-30) or any(each.score.at == run.score.at for each in board.listed(*WAITING)):
                     self.lingering[run.score.body["metadata"]["run"]] = run.score.at
 
     def queue_withheld(self) -> None:
@@ -367,9 +367,9 @@ class RunSteps(GuestSteps):
         closed = [(season, season.query) for season in board.seasons() if season.is_sealed]
         closed += [(season, {"at": text(season.end + MOMENT)}) for season in board.snapshots.taken]
         for run in board.listed("unverified"):
-            for season, query, car in [(*each, car) for each in closed for car in dict.fromkeys([None, run.score.car])]:
+            for season, query, car in [(*each, car) for each in closed for car in [None, *run.score.levels]]:
                 if run.holds(board.entries(season, car).get(run.score.user)) and run.score.user in board.withheld(season.table, car):
-                    self.check("GET /top", dict, dimension=car and f"car:{car}", **query)
+                    self.check("GET /top", dict, dimension=car and f"{dimension_of(car)}:{car}", **query)
                     board.enqueue(run, self.now)
                     self.seen["entry withheld in a closed season"] += 1
                     break

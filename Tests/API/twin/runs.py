@@ -15,6 +15,7 @@ from twin.run_clans import RunClans
 from twin.seasons import Season
 from twin.tables import Table
 from twin.tickets import Ticket
+from twin.tournament import Seat
 
 VERDICTS = {"accept": "accepted", "reject": "rejected", "review": "review"}
 # Of one player's waiting runs: in all, and for the same entries.
@@ -29,6 +30,8 @@ def ranks_of(response: Document) -> Document:
 class RunBoard(RunClans):
     def __init__(self, definition: Document, banned: set[str], history: str, seen: Counter[str], *, has_snapshots: bool) -> None:
         super().__init__(definition, banned, history, seen, has_snapshots=has_snapshots)
+        self.fallbacks: list[Score] = []
+        """The scores that were entered behind an unverified entry."""
         if self.tournament:
             self.tournament.is_awaited = lambda seat: any(run.seat is seat and not run.clears for run in self.listed(*WAITING))
 
@@ -84,7 +87,7 @@ class RunBoard(RunClans):
     def withholds(self, entry: Entry, now: datetime) -> bool:
         """Its recording and its seed."""
         season = self.played_season(entry.at) if self.definition["runs"].get("recordings") == "after_season" else None
-        return bool(season and not season.is_sealed and now < season.end + self.windows["day"].grace)
+        return bool(season and not season.is_sealed and now < max(season.end + self.windows["day"].grace, season.kept_until or now))
 
     # Start
 
@@ -119,10 +122,24 @@ class RunBoard(RunClans):
                 self.seen["season kept open for a ticket"] += 1
         return ticket
 
+    def honour_tickets(self, season: Season, former_closing: datetime) -> None:
+        """After an early end."""
+        ends = [each.expires_at for each in self.tickets.values() if each.season and not each.is_revoked]
+        end = min(former_closing, max(ends, default=season.end))
+        if season.window == "day" and not self.windows["day"].duration and season.seals_at and season.seals_at < end:
+            season.seals_at = season.kept_until = end
+            self.seen["early end waited for a ticket"] += 1
+
     def seasons_at(self, at: datetime) -> list[Season]:
         return [season for window in self.windows.values() if (season := window.at(at)).start <= at < season.end]
 
     # Arrival
+
+    def apply(self, score: Score, seasons: dict[Season, bool], seat: Seat | None, now: datetime) -> Document:
+        response = super().apply(score, seasons, seat, now)
+        if any(run.score is not score and run.holds(self.all_time.entries.get(score.user)) for run in self.undecided()):
+            self.fallbacks.append(score)
+        return response
 
     def submit(self, body: Document, now: datetime, *, by_player: bool = False) -> Document:
         self.check_bounds(body, now, by_player=by_player)
@@ -229,7 +246,7 @@ class RunBoard(RunClans):
             run.state, run.reason = state, reason or run.reason
         else:
             run.is_decided_by_moderator = run.state == "review"
-            keeps_seat = verdict == "accept" and bool(run.clears or self.excludes(run))
+            keeps_seat = verdict == "accept" and bool(run.clears or self.excludes(run) or run.is_struck)
             if verdict == "reject" and run.is_ranked:
                 self.withdraw(run, now)
                 self.seen["ranked run rejected"] += 1
@@ -252,7 +269,7 @@ class RunBoard(RunClans):
                 self.require(score.body["if"], user, seasons)
         except RefusedError:
             return False
-        if self.excludes(run):
+        if self.excludes(run) or run.is_struck:
             return False
         self.seen["run accepted on a retired level"] += score.car in self.levels.retired()
         self.fix_clans(run, now, {})
@@ -263,7 +280,11 @@ class RunBoard(RunClans):
             self.moderation.rules = ([rule for rule in run.review_rules if rule["rule"] != "pace"]
                                      + [rule for rule in present if rule["rule"] == "pace"])
             self.seen["run screened by former rules"] += run.review_rules != present
+        # An event that it has missed may have been moved since, and renamed.
+        missed = {each["window"]: each["season"] for each in run.outcome["windows"] if each["window"] in run.late_windows}
         run.outcome = ranks_of(self.apply(score, seasons, run.seat, now))
+        for each in (window for ranking in [run.outcome, *(run.outcome["levels"] or [])] for window in ranking["windows"]):
+            each["season"] = missed.get(each["window"], each["season"])
         self.moderation.rules = present
         self.apply_clans(run, joined)
         return True
@@ -298,6 +319,7 @@ class RunBoard(RunClans):
         for run in runs:
             if run.is_ranked:
                 # The former one stays withdrawn.
+                run.former_scores.append(run.score)
                 run.score = Score(run.score.body, run.score.at)
                 self.seen["ranked run reopened"] += 1
             run.is_ranked = run.has_own_reason = run.is_decided_by_moderator = False
@@ -312,10 +334,17 @@ class RunBoard(RunClans):
         return run.score in self.all_time.excluded
 
     def withdraw(self, run: Run, now: datetime) -> None:
-        run.score.is_withdrawn = True
+        own = run.score
+        later = [score for score in self.scores[self.scores.index(own):] if (score.user, score.car) == (own.user, own.car)]
+        own.is_withdrawn, own.heir = True, next((score for score in later if score.is_level_only and score.at < own.at), None)
         if clear := self.undoable_clear(run):
             # The clear has kept only the entries, so the player's other scores may stay out too.
             clear.is_vague |= any(score.user == run.score.user and not score.is_withdrawn for score in clear.scores[self.all_time])
+        for season in [season for season in self.snapshots.taken if run.holds(season.table.entries.get(own.user))]:
+            # The fallback may have been accepted after the snapshot was taken.
+            taken = season.table.scores[own.user]
+            taken += [score for score in self.fallbacks if score.user == own.user and score not in taken and score.at < season.end
+                      and score in self.all_time.scores[own.user]]
         self.recompute(run.score, now)
 
     def withdraw_undecided_ranks(self, user: str, now: datetime) -> None:
@@ -366,8 +395,6 @@ class RunBoard(RunClans):
             if not held:
                 superseded.append(run)
                 self.runs.remove(run)
-                later = [score for score in self.scores[self.scores.index(run.score):] if (score.user, score.car) == (user, run.score.car)]
-                run.score.heir = next((score for score in later if score.is_level_only and score.at < run.score.at), None)
                 self.withdraw(run, now)
                 self.seen["run superseded"] += 1
             elif any(row["user"] == user and row["rank"] <= self.depth(season, car) for season, car in held

@@ -107,7 +107,7 @@ class Window:
         return self.closing(season) <= now
 
     def takes_players(self, season: Season, now: datetime) -> bool:
-        return now < max(season.end + self.grace, season.kept_until or now)
+        return now < max(self.closing(season), season.kept_until or now)
 
     def open_count(self) -> int:
         return sum(bool(season.seals_at) and not season.is_sealed for season in self.seasons)

@@ -66,8 +66,9 @@ class TicketSteps(InboxSteps, RunSteps, ContestSteps):
         if "runs" not in self.features:
             super().check_verdicts(request, found, user)
             return
-        # One without its recording has only made room for a better run.
-        runs = [run for run in self.run_board.listed(*FINAL, user=user) if run.has_recording]
+        # One that has only made room for a better run is no news, unless it was reopened.
+        runs = [run for run in self.run_board.listed(*FINAL, user=user)
+                if run.has_recording or not (run.state == "expired" and run.has_own_reason)]
         for run in runs:
             run.shown_verdict = run.decided_at
         if problem := self.run_difference(found, unread := [run for run in runs if run.read_verdict != run.decided_at]):

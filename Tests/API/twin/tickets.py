@@ -36,7 +36,7 @@ class Ticket:
         is_own = (self.user, self.levels) == (body["user"], levels_in(body)) and self.build in (None, body.get("build"))
         if self.is_revoked or not is_own:
             raise RefusedError("run_invalid")
-        if self.expires_at <= now or (self.season and window.is_over(self.season, now)):
+        if self.expires_at <= now or (self.season and window.is_over(self.season, now) and now >= (self.season.kept_until or now)):
             raise RefusedError("run_expired")
         if self.is_used:
             raise RefusedError("run_used")

@@ -234,6 +234,8 @@ class Winners(WinnersTest):
         inbox = "/v1/players/lou/inbox"
         self.node.ask("POST", f"{inbox}/read", {"receipt": self.node.ask("GET", f"{inbox}?leaderboard=league")["receipt"]})
         self.do("PATCH", {"main_ranking": "scores"})
+        # Of two scores in one millisecond, only the history knows which came first.
+        self.node.catch_up("feed")
         self.assertEqual(self.node.ask("GET", f"{inbox}?leaderboard=league")["overtaken"], [])
 
 

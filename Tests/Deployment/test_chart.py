@@ -53,6 +53,7 @@ class Rendering(Case):
             ({"backup": {"location": "/var/lib/laurel/backup"}}, "with backup.claim"),
             ({"backup": {"restoreAt": "2026-11-28T17:05:00Z"}}, "needs backup.restoreFrom"),
             ({"ingress": {"enabled": True}}, "ingress.host is missing"),
+            (VALUES["ingress"] | {"config": {}}, "An Ingress needs config.trusted-proxies"),
             (VALUES["dashboard"] | {"config": {}}, "needs config.trusted-proxies"),
             (VALUES["dashboard"] | {"dashboard": {"host": "scores.example"}}, "must differ from ingress.host"),
             ({"objects": {"service": {"patch": [{"op": "remove", "path": "/spec/ports/1"}]}}}, "there is no /spec/ports/1"),

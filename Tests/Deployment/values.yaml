@@ -8,7 +8,8 @@ redis: {redis: {enabled: true}}
 tls: {tls: {secret: site}, redis: {enabled: true}}
 postgres: {postgres: {secret: database}}
 secret: {secret: ours}
-ingress: {ingress: {enabled: true, host: scores.example, class: nginx, tlsSecret: site}}
+ingress: {ingress: {enabled: true, host: scores.example, class: nginx, tlsSecret: site}, config: {trusted-proxies: [10.0.0.0/8]}}
+balanced: {objects: {service: {merge: {spec: {type: LoadBalancer}}}}}
 dashboard:
   dashboard: {host: dashboard.scores.example, secret: mail}
   ingress: {enabled: true, host: scores.example, tlsSecret: site}

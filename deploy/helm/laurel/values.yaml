@@ -89,6 +89,7 @@ gateways:
     requests: {cpu: "1", memory: 2Gi}
     limits: {memory: 2Gi}
 
+# It needs config.trusted-proxies.
 ingress:
   enabled: false
   class: ""

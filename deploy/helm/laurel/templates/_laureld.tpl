@@ -43,10 +43,6 @@ spec:
       startupProbe: {tcpSocket: {port: http}, periodSeconds: 2, failureThreshold: {{ $attempts }}}
       livenessProbe: {httpGet: {port: http, path: /healthz, scheme: {{ $scheme }}}, timeoutSeconds: 5, failureThreshold: 6}
       readinessProbe: {httpGet: {port: http, path: /readyz, scheme: {{ $scheme }}}, periodSeconds: 2, timeoutSeconds: 2}
-      {{- if $values.cluster.enabled }}
-      # Load balancers take the pod out meanwhile. At SIGTERM it hands its shards over, and ends when that is done.
-      lifecycle: {preStop: {sleep: {seconds: 5}}}
-      {{- end }}
       volumeMounts:
         - {name: data, mountPath: /var/lib/laurel}
         - {name: config, mountPath: /etc/laurel/config, readOnly: true}

@@ -27,6 +27,10 @@
 {{- range $changes.patch }}
   {{- include "laurel.patch" (dict "value" $object "steps" (splitList "/" .path | rest) "change" . "name" $name) }}
 {{- end }}
+{{- /* Otherwise Kubernetes replaces each client's address with a machine's, and all players share their limits. */}}
+{{- if and (eq $name "service") (has (dig "spec" "type" "" $object) (list "LoadBalancer" "NodePort")) (not $object.spec.externalTrafficPolicy) }}
+  {{- $_ := set $object.spec "externalTrafficPolicy" "Local" }}
+{{- end }}
 ---
 {{ toYaml $object }}
 {{ end }}

@@ -32,6 +32,9 @@ spec:
 {{- $host := required "ingress.host is missing" .Values.ingress.host | quote }}
 apiVersion: networking.k8s.io/v1
 kind: Ingress
+metadata:
+  # The default of ingress-nginx, 1m, is too small for attachments and imports.
+  annotations: {nginx.ingress.kubernetes.io/proxy-body-size: 4m}
 spec:
   {{- with .Values.ingress.class }}
   ingressClassName: {{ quote . }}

@@ -27,6 +27,11 @@
   {{- end }}
 {{- end }}
 
+{{- /* An existing release must stay upgradable. There, `laurel doctor` reports the refused players. */}}
+{{- if and .Release.IsInstall .Values.ingress.enabled .Values.ingress.host (not (hasKey $config "trusted-proxies")) }}
+  {{- fail "An Ingress needs config.trusted-proxies, the addresses of its controller: without it all players share one limit on sign-ins." }}
+{{- end }}
+
 {{- with .Values.backup }}
   {{- if and .restoreAt (not .restoreFrom) }}{{ fail "backup.restoreAt needs backup.restoreFrom." }}{{ end }}
   {{- range compact (list .location .restoreFrom) }}

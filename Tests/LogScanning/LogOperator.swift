@@ -44,7 +44,7 @@ package struct LogOperator: Sendable {
 
     /// Waits until every replica has everything.
     ///
-    /// All servers are asked: a leader that wakes from a freeze without its routes still reports the past.
+    /// All servers are asked: a leader that wakes from a freeze reports the past for a moment.
     package func waitUntilCurrent(_ group: Int) async throws {
         _ = try await eventually("all replicas are current", within: .seconds(60)) {
             var reports: [Info.Cluster?] = []
@@ -59,9 +59,11 @@ package struct LogOperator: Sendable {
         }
     }
 
+    /// A server that knows no leader answers too, with what it has.
     func lastSequence(of group: Int) async throws -> UInt64 {
-        try await eventually("the stream says where it ends") {
-            try? await ask(Info.self, "INFO", group).state?.last_seq
+        try await eventually("the stream's leader says where it ends") {
+            let info = try? await ask(Info.self, "INFO", group)
+            return info?.cluster?.leader?.isEmpty == false ? info?.state?.last_seq : nil
         }
     }
 

@@ -230,7 +230,7 @@ class Cluster(Standalone):
             "cluster-log-user": "laurel", "cluster-log-system-user": "system", "cluster-log-groups": 1, "cluster-log-bytes": 256 << 20,
             "cluster-log-create": "true", "cluster-gossip": f"127.0.0.1:{self.gossip[index]}", "cluster-keys": f"{self.folder}/gossip.keys",
             "cluster-seeds": ",".join(f"127.0.0.1:{port}" for port in self.gossip), "cluster-zone": f"zone-{index}",
-            "cluster-listen": f"127.0.0.1:{self.links[index]}", "cluster-cleartext": "true"}
+            "cluster-listen": f"127.0.0.1:{self.links[index]}", "cluster-cleartext": "true"} | self.extra_settings[index]
 
     def prepare_restore(self) -> list[str]:
         self.create_databases()

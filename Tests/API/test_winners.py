@@ -228,6 +228,18 @@ class Winners(WinnersTest):
         self.assertCountEqual([(each["ranking"], each["window"]) for each in item["rankings"]],
                               [(ranking, window) for ranking in ("track:alps", "standings") for window in (None, "day")])
 
+    def test_an_item_of_totals_describes_the_lost_record(self):
+        self.start("totals", dimensions=TRACKS, standings={"by": "sum"})
+        self.node.ask("PUT", "/v1/players/una/following/vic")
+        self.score({"track": "alps"}, wes=99)
+        self.next_day()
+        self.score({"track": "alps"}, una=5, vic=4)
+        inbox = "/v1/players/una/inbox"
+        self.node.ask("POST", f"{inbox}/read", {"receipt": self.node.ask("GET", f"{inbox}?leaderboard=totals")["receipt"]})
+        self.score({"track": "bay"}, vic=4)
+        (item,) = self.node.ask("GET", f"{inbox}?leaderboard=totals")["overtaken"]
+        self.assertEqual((len(item["rankings"]), item["ranking"], item["window"], item["record"]), (2, "standings", "day", True))
+
     def test_a_cohorts_leader_loses_no_record_when_the_main_ranking_changes(self):
         self.start("league", tournament={"cohort_size": 1})
         self.play(kim=9, lou=1)

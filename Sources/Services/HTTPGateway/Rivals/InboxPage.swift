@@ -101,7 +101,8 @@ private struct InboxItem {
     /// The ranking that the item's own fields describe: a lost record if there is one, and rather one of scores.
     var chief: InboxNews.Overtaking {
         let scores = rankings.filter { $0.ranking.name != .standings }
-        return scores.first { $0.record != .notHeld } ?? scores.first ?? rankings[0]
+        let candidates = scores.isEmpty ? rankings : scores
+        return candidates.first { $0.record != .notHeld } ?? candidates[0]
     }
 }
 

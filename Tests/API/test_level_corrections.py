@@ -86,6 +86,20 @@ class Corrections(BoardTest):
         self.do("DELETE /entries/dan", ranking="round:a")
         self.assertEqual((self.entry("dan")["metadata"], self.code("GET /entries/dan/attachment")), ({"lap": 2}, "attachment_not_found"))
 
+    def test_a_struck_zero_takes_the_entry_that_it_created_along(self):
+        self.node.administer("PATCH", "/projects/play/settings", {"history": "none"})
+        self.addCleanup(self.node.administer, "PATCH", "/projects/play/settings", {"history": None})
+        self.node.catch_up("access")
+        self.start("zero", columns=SUM)
+        self.node.catch_up("feed")
+        self.node.administer("PATCH", "/projects/play/settings", {"history": "all"})
+        self.node.catch_up("access")
+        self.enter("cid", "a", 0)
+        self.node.catch_up("feed")
+        (zero,) = self.do("GET /scores/cid")["scores"]
+        self.do(f"PUT /strikes/{zero['id']}")
+        self.assertEqual((self.scores("zero", ranking="round:a"), self.scores("zero")["cid"]), ({"ann": 10, "bob": 7}, 20))
+
     def test_undoing_a_reranking_returns_a_corrected_player_without_the_history(self):
         self.node.administer("PATCH", "/projects/play/settings", {"history": "none"})
         self.addCleanup(self.node.administer, "PATCH", "/projects/play/settings", {"history": None})

@@ -87,6 +87,10 @@ struct Fallback {
                 (entry.score[index], warning) = (rest.score[index], .missingScores)
             }
         }
+        // A zero changes no sum, so an entry with its time is one that it has created.
+        if rest == nil, current.at == target.at, current.score == target.score, entry.score == current.score {
+            return Outcome()
+        }
         if current.at == target.at, entry.score != current.score {
             (entry.at, entry.metadata) = (rest?.at ?? current.at, rest?.metadata ?? [])
             warning = warning ?? .estimatedTime

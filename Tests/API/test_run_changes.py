@@ -160,6 +160,18 @@ class RunChanges(BoardTest):
         for query in ({}, {"dimension": "track:alps"}):
             self.assertEqual(self.scores(self.board, **query), {"top": 99, "ann": 2})
 
+    def test_a_rejection_does_not_undo_a_backdated_correction_to_the_same_score(self) -> None:
+        for name, level in (("same-on-level", ALPS), ("same", {})):
+            with self.subTest(name):
+                self.begin(name, verify(1), top=99)
+                ticket = self.do("POST /runs", {"user": "ann", **level})
+                self.submit(self.board, "ann", 3, run=ticket["ticket"], **level)
+                (run,) = self.do("GET /runs", user="ann")["runs"]
+                self.submit(self.board, "ann", 3, operator="set", at="2031-03-03T20:00:00Z", **level)
+                self.decide(f"/runs/{run['id']}", "reject")
+                for query in ({}, DAY, *[{"dimension": "track:alps"}] * bool(level)):
+                    self.assertEqual(self.scores(self.board, **query), {"top": 99, "ann": 3}, query)
+
     def test_a_rejection_after_a_strike_falls_back_to_an_older_score(self) -> None:
         self.begin("older", verify(1), top=99, ann=3, bob=2)
         self.trust(ann=5, bob=4)

@@ -38,8 +38,8 @@ extension VerifiedRuns {
             shard.setNote(new.key, new.encoded, in: whole, &record)
         } else if case let terms = SubmissionTerms(checked: operation.terms), terms.override == nil {
             trust(new, metadata: Array(operation.metadata), build: terms.build, in: whole, &record)
-        } else if SubmissionTerms(checked: operation.terms).override == .set, !new.levels.isEmpty {
-            renewFallbacks(afterSetting: new, replacing: before, in: whole, &record)
+        } else if case let terms = SubmissionTerms(checked: operation.terms), terms.override == .set {
+            renewFallbacks(afterSetting: new, build: terms.build ?? "", replacing: before, in: whole, &record)
         }
         for score in replaced {
             guard record.hasRoom(for: record.room.scoreByteCountMax) else { return whole.recheck() }
@@ -47,14 +47,30 @@ extension VerifiedRuns {
         }
     }
 
-    /// A level that was set has no fallback any more, and that of the mix comes from what the levels have now.
+    /// A level that was set loses its fallback, and that of the mix comes from what the levels have now.
     ///
     /// Precondition: all levels are in memory.
     private func renewFallbacks(
-        afterSetting new: UnverifiedScore, replacing before: [RankedEntry], in whole: Leaderboard,
+        afterSetting new: UnverifiedScore, build: String, replacing before: [RankedEntry], in whole: Leaderboard,
         _ record: inout RecordBuilder
     ) {
-        let (user, levels) = (new.user, shard.levels(of: whole, having: new.user))
+        let user = new.user
+        // A backdated score keeps the entry's time. If it is equal too, it looks like the unverified one.
+        func ownFallback(in ranking: RankedEntry) -> RankedEntry {
+            var fallback = RankedEntry(level: ranking.level, season: ranking.season, build: build)
+            if let present = entry(of: user, in: ranking, of: whole), present.score == new.score,
+                !whole.unverifiedScores(of: user, matching: present, on: ranking.level).isEmpty
+            {
+                fallback.entry = present
+            }
+            return fallback
+        }
+        if new.levels.isEmpty {
+            // A snapshot may still need the former fallbacks.
+            for own in before.map(ownFallback) where own.entry != nil { keep(own, of: user, in: whole, &record) }
+            return
+        }
+        let levels = shard.levels(of: whole, having: user)
         func trusted(_ ranking: RankedEntry) -> StoredEntry? {
             guard let entry = ranking.entry else { return nil }
             if whole.unverifiedScores(of: user, matching: entry, on: ranking.level).isEmpty { return entry }
@@ -63,7 +79,7 @@ extension VerifiedRuns {
         for old in before where old.level == nil {
             let replaced = before.filter { $0.level != nil && $0.season == old.season }
             let gone = replaced.compactMap(trusted).map(\.state)
-            for ranking in replaced { shard.removeNotes(ranking.key(of: user), of: whole, &record) }
+            for ranking in replaced { keep(ownFallback(in: ranking), of: user, in: whole, &record) }
             var candidates = [trusted(old)].compactMap(\.self).filter { !gone.contains($0.state) }
             candidates += levels.compactMap {
                 trusted(

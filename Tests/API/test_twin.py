@@ -127,6 +127,9 @@ class Twin(unittest.TestCase):
         """A hold that outlasted its reviews, a retry refused by new bounds, a lost clan, and a restored score's wrong time."""
         self.play(Batch([151, 305, 732, 1581], 100, LATER_FEATURES))
 
+    def test_a_history_in_which_a_beaten_run_outlasted_the_undoing_of_its_strike(self) -> None:
+        self.play(Batch([3469], 100))
+
     def test_random_histories_on_a_cluster_with_postgres(self) -> None:
         self.play(Batch([*range(6), *LEVEL_SEEDS[:2], *RUN_SEEDS[1:3]], 60, {"restart", "restore"}, is_cluster=True))
 

@@ -92,6 +92,8 @@ package struct Striking {
             shard.attachments.move(of: user, from: name, to: nil, in: ranking.leaderboard, &record)
         }
         for note in fallbacks { shard.carryOut(note, into: &record) }
+        // Even if no entry changes, a run may have been kept only for the undoing of its strike.
+        whole.recheck()
         shard.drafts.refreshDraft(of: user, in: whole, into: &record)
         for former in leaders { shard.announceLeaders(since: former, into: &record) }
         shard.results.settleResults(of: whole, into: &record)

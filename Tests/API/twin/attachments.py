@@ -38,6 +38,11 @@ class Attachments(Session):
         """`request` is the read of the top list that returned the entries."""
         for entry in entries:
             run = entry["metadata"]["run"]
+            # A rewritten entry gets the attachment of an entry with the same score and time.
+            if self.rewritten_until and any(
+                    entry["metadata"] in score.look_alikes and entry.get("attachment_bytes", 0) == self.attachment_sizes.get(
+                        score.body["metadata"]["run"]) for score in self.board.scores):
+                continue
             is_derived = any(score.is_level_only and score.user == entry["user"] and score.body["metadata"]["run"] != run
                              for score in self.board.scores)
             if "attachment_bytes" in entry or (int(run.partition(".")[2]) > self.rewritten_until and not is_derived):

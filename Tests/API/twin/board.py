@@ -110,9 +110,13 @@ class Board(BoardState):
     def apply(self, score: Score, seasons: dict[Season, bool], seat: Seat | None, now: datetime) -> Document:
         body, user, column = score.body, score.user, self.definition["columns"][0]
         self.before_score(score, now)
+        for other in self.scores if body.get("operator") == "set" else []:
+            if (other.user, other.car, other.body["scores"]) == (user, score.car, body["scores"]) and score.at < other.at:
+                other.look_alikes.append(body["metadata"])
         self.scores.append(score)
         self.last_days[user] = now.date()
         self.played_levels.update(score.levels)
+        self.stored_levels.update(score.levels)
         self.snapshots.note_score(now)
         self.seen["set on one of several levels"] += score.is_level_only and bool(self.all_time.levels_of(user).keys() - {score.car})
 
@@ -220,7 +224,8 @@ class Board(BoardState):
         self.seen["clear reached a tyre"] += bool(on_tyres)
         scores = {table: table.take_out(car, table.scores) for table in self.open_tables()}
         self.levels.undoable[car], self.levels.cleared_at[car] = Clear(self.levels.cleared_at.get(car), scores, on_tyres), now
-        self.snapshots.note_score(now)
+        if car in self.stored_levels:
+            self.snapshots.note_score(now)
 
     def remove_from_level(self, user: str, car: str, now: datetime) -> None:
         self.levels.forget(user, car)
@@ -250,6 +255,7 @@ class Board(BoardState):
         self.clear_level(car, now)
         del self.levels.undoable[car]
         self.levels.settings.pop(car, None)
+        self.stored_levels.discard(car)
         for season in [season for season in self.seasons() if season.is_sealed] + self.snapshots.taken:
             self.seen["purge in a closed season"] += bool(season.table.runs[car])
             season.table.purge(car)

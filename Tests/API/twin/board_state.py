@@ -30,6 +30,8 @@ class BoardState:
         self.snapshots = Snapshots(self.all_time, self.journal, is_on=has_snapshots)
         self.has_cars = has_cars(definition)
         self.played_levels: set[str] = set()
+        self.stored_levels: set[str] = set()
+        """Those that have had a score since their last purge."""
         self.levels = Levels()
         self.adjustments: list[Adjustment] = []
         self.former_terms: list[tuple[datetime, Document, set[str]]] = []

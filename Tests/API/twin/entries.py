@@ -45,6 +45,8 @@ class Score:
         """Its run was entered without a verdict, and then rejected or deleted."""
         self.heir: Score | None = None
         """An earlier-dated `set` that has replaced it and kept its time. Deleting its run doesn't take that back."""
+        self.look_alikes: list[Document] = []
+        """The metadata of earlier-dated `set`s that have replaced it with an equal score. Their entries pass for its own."""
         self.is_level_only = False
         """It has replaced only the entry on its level."""
         self.checked = (0.0, 0.0)

@@ -268,6 +268,11 @@ class History(SocialSteps, ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps
             self.submit_in_vain()
         self.replace_from_backup("race")
         self.revoke_tickets("race")
+        if "runs" in self.features:
+            # In the backup, a season may still wait for the run of a player who has since been erased or banned.
+            self.name, name = "race", self.name
+            self.wait_for_closings({season for season in self.board.seasons() if season.is_sealed})
+            self.name = name
 
     def recover(self, interruption: str) -> None:
         self.log.append((interruption, None))

@@ -192,6 +192,9 @@ class Inbox:
         for ranking in list(self.readers):
             self.notice_departures(ranking)
         receipt, marks = self.unsent.pop(user, (None, {}))
+        if user not in self.board.all_time.entries:
+            # Clears have left them only an entry on a tyre, for which no mark is kept.
+            marks = {}
         for ranking, mark in marks.items():
             reader = self.readers[ranking][user]
             reader.mark, reader.has_left = mark, False

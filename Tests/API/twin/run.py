@@ -57,7 +57,8 @@ class Run:
         return any(score.is_struck for score in self.former_scores)
 
     def holds(self, entry: Entry | None) -> bool:
-        return bool(entry and entry.metadata == self.score.body["metadata"])
+        score = self.score
+        return bool(entry and (entry.metadata == score.body["metadata"] or (entry.at == score.at and entry.metadata in score.look_alikes)))
 
     def counts_in(self, season: Season) -> bool:
         return season.start <= self.score.at < season.end and season.window not in self.late_windows

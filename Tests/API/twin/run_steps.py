@@ -315,9 +315,7 @@ class RunSteps(GuestSteps):
             self.delete_old_runs()
             pass_time(board, self.now)
             if closed := {season for season in board.seasons() if season.is_sealed} - self.confirmed_closings:
-                self.wait_until(lambda: next((f"{season.query} is still open" for each in self.pages("GET /seasons", "seasons")
-                                              for season in closed if not difference(each, season.query | {"final": False})), None),
-                                "due_work")
+                self.wait_for_closings(closed)
                 self.confirmed_closings.update(closed)
                 board.is_announcing = True
             if "unverified" in self.features:
@@ -326,6 +324,10 @@ class RunSteps(GuestSteps):
                 self.wait_for_runs("unverified")
             self.wait_for_runs()
             self.release_levels()
+
+    def wait_for_closings(self, closed: set[Season]) -> None:
+        self.wait_until(lambda: next((f"{season.query} is still open" for each in self.pages("GET /seasons", "seasons")
+                                      for season in closed if not difference(each, season.query | {"final": False})), None), "due_work")
 
     def release_levels(self) -> None:
         for payout in [each for season in self.board.seasons() if season.unannounced for each in payouts(self.board, season, self.now)]:

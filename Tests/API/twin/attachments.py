@@ -34,14 +34,16 @@ class Attachments(Session):
                 self.compare(self.target("GET /top"), whole, {"user": user, "attachment_bytes": run["attachment_bytes"]})
                 self.seen["attachment inherited"] += 1
 
+    def has_borrowed(self, row: Document) -> bool:
+        """A rewritten entry gets the attachment of an entry with the same score and time."""
+        alike = [score.body["metadata"]["run"] for score in self.board.scores if row["metadata"] in score.look_alikes]
+        return bool(self.rewritten_until) and row.get("attachment_bytes", 0) in map(self.attachment_sizes.get, alike)
+
     def check_attachments(self, request: str, entries: list[Document]) -> None:
         """`request` is the read of the top list that returned the entries."""
         for entry in entries:
             run = entry["metadata"]["run"]
-            # A rewritten entry gets the attachment of an entry with the same score and time.
-            if self.rewritten_until and any(
-                    entry["metadata"] in score.look_alikes and entry.get("attachment_bytes", 0) == self.attachment_sizes.get(
-                        score.body["metadata"]["run"]) for score in self.board.scores):
+            if self.has_borrowed(entry):
                 continue
             is_derived = any(score.is_level_only and score.user == entry["user"] and score.body["metadata"]["run"] != run
                              for score in self.board.scores)

@@ -34,6 +34,8 @@ class Journal:
     def __init__(self, history: str) -> None:
         self.history = history
         self.events: list[Event] = []
+        self.closed_again: list[Document] = []
+        """The seasons without a result that a partial restore has closed once more. Their event comes twice, with one ID."""
 
     def add(self, kind: str, source: Score | None = None, **data: object) -> None:
         self.events.append(Event(kind, data, self.history == "all" or (self.history == "changes" and kind != "score.kept"), source))
@@ -60,7 +62,9 @@ class Journal:
 
     def difference(self, listed: list[Document]) -> str | None:
         """Also learns the IDs, which must not change afterwards."""
-        found = defaultdict(list)
+        found, repeated = defaultdict(list), {subject("season.closed", query) for query in self.closed_again}
+        listed = [each for index, each in enumerate(listed)
+                  if subject(each["type"], each["data"]) not in repeated or all(other["id"] != each["id"] for other in listed[:index])]
         for each in listed:
             if each["type"] == "result.settled":
                 each["data"]["winners"] = by_section(each["data"]["winners"])

@@ -258,6 +258,8 @@ class History(SocialSteps, ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps
 
     def roll_back(self) -> None:
         """Precondition: the server was just restored from the backup."""
+        race = self.boards["race"]
+        running = [season for season in race.seasons() if not season.is_sealed]
         if "rollbacks" in self.features:
             self.name = "race"
             self.choose_suspect(self.users)
@@ -268,11 +270,10 @@ class History(SocialSteps, ConcurrentSteps, RestoreSteps, BulkSteps, ReplaySteps
             self.submit_in_vain()
         self.replace_from_backup("race")
         self.revoke_tickets("race")
-        if "runs" in self.features:
-            # In the backup, a season may still wait for the run of a player who has since been erased or banned.
-            self.name, name = "race", self.name
-            self.wait_for_closings({season for season in self.board.seasons() if season.is_sealed})
-            self.name = name
+        # In the backup, these still wait for the run of a player who has since been erased or banned.
+        if closed := {season for season in running if season.is_sealed}:
+            race.journal.closed_again += [season.query for season in closed if not race.rewards(season)]
+            self.wait_for_closings(closed)
 
     def recover(self, interruption: str) -> None:
         self.log.append((interruption, None))

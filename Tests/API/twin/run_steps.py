@@ -279,7 +279,7 @@ class RunSteps(GuestSteps):
         season = next((each for each in board.seasons() if request == self.target("GET /top", metadata="true", **each.query)), None)
         table = season.table if season else board.all_time
         super().check_attachments(request, [row for row in entries if not self.has_expired(row, table.entries[row["user"]], season)])
-        for row in entries:
+        for row in [row for row in entries if not self.has_borrowed(row)]:
             body = bodies[row["metadata"]["run"]] if "attachment_bytes" in row else {}
             ticket, entry = board.tickets.get(body.get("run", "")), table.entries[row["user"]]
             seed = ticket.response["seed"] if ticket and not board.withholds(entry, self.now) else None

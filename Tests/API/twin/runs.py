@@ -8,10 +8,10 @@ from datetime import datetime, timedelta
 from laureld import Document
 
 from twin.board import LATE, in_season
-from twin.entries import Entries, Entry, RefusedError, Score, badness, dimension_of, rounded, text, written
+from twin.entries import Entries, Entry, RefusedError, Score, dimension_of, text, written
 from twin.levels import Clear
 from twin.run import FINAL, WAITING, Run
-from twin.run_clans import RunClans
+from twin.run_tyres import RunTyres
 from twin.seasons import Season
 from twin.tables import Table
 from twin.tickets import Ticket
@@ -27,7 +27,7 @@ def ranks_of(response: Document) -> Document:
     return {"windows": response["windows"], "levels": response.get("levels")}
 
 
-class RunBoard(RunClans):
+class RunBoard(RunTyres):
     def __init__(self, definition: Document, banned: set[str], history: str, seen: Counter[str], *, has_snapshots: bool) -> None:
         super().__init__(definition, banned, history, seen, has_snapshots=has_snapshots)
         self.fallbacks: list[Score] = []
@@ -41,9 +41,6 @@ class RunBoard(RunClans):
 
     def received(self) -> list[Score]:
         return [*self.scores, *(run.score for run in self.runs)]
-
-    def values_of(self, score: Score) -> list[float]:
-        return list(map(rounded, score.body["scores"], self.definition["columns"]))
 
     def submitted(self, score: Score) -> Document:
         """The value for a column that counts has no meaning."""
@@ -201,9 +198,6 @@ class RunBoard(RunClans):
         table.order = table.order | {"tie": "shared_dense" if table.order["tie"] == "shared_dense" else "shared_with_gap"}
         return int(self.enter(table, score)["rank"])
 
-    def order(self, run: Run) -> tuple[list[float], datetime]:
-        return badness(self.values_of(run.score), self.definition["columns"]), run.score.at
-
     def make_room(self, new: Run, now: datetime) -> None:
         def entries(run: Run) -> object:
             """Equal for runs of which only the best will count."""
@@ -257,6 +251,8 @@ class RunBoard(RunClans):
                 state, run.has_own_reason = "rejected", True
                 self.seen["run ruled out meanwhile"] += 1
             self.finish(run, state, reason, now, keeps_seat=keeps_seat and state != "accepted")
+            if run.is_ranked and state == "accepted":
+                self.trust_on_tyre(run.score, [self.all_time, *(season.table for season in self.seasons() if run.counts_in(season))])
         return self.document(run)
 
     def accept(self, run: Run, now: datetime) -> bool:
@@ -345,7 +341,7 @@ class RunBoard(RunClans):
             taken = season.table.scores[own.user]
             taken += [score for score in self.fallbacks if score.user == own.user and score not in taken and score.at < season.end
                       and score in self.all_time.scores[own.user]]
-        self.recompute(run.score, now)
+        self.recompute_without(run, now)
 
     def withdraw_undecided_ranks(self, user: str, now: datetime) -> None:
         """Before an erasure, which would leave them without a verdict for ever."""
@@ -361,6 +357,7 @@ class RunBoard(RunClans):
     def clear_level(self, car: str, now: datetime) -> None:
         held = [run for run in self.runs for table in self.open_tables() if run.holds(table.runs[car].get(run.score.user))]
         super().clear_level(car, now)
+        self.has_cleared = True
         for run in [run for run in self.runs if run.score.car == car]:
             run.clears.append(clear := self.levels.undoable[car])
             run.kept_by = clear if run in held else None
@@ -371,6 +368,7 @@ class RunBoard(RunClans):
 
     def remove_from_level(self, user: str, car: str, now: datetime) -> None:
         super().remove_from_level(user, car, now)
+        self.has_cleared = True
         for run in [run for run in self.listed(user=user) if run.score.car == car]:
             run.clears.append("removal")
 
@@ -421,9 +419,6 @@ class RunBoard(RunClans):
         season.overtime = season.overtime or now + timedelta(seconds=seconds)
         return now < season.overtime
 
-    def undecided(self) -> list[Run]:
-        return [run for run in self.listed("unverified", *WAITING) if run.is_ranked]
-
     def checked_top(self, season: Season | None, is_won: Callable[[Document], bool]) -> float:
         """The last rank at which an unverified entry is withheld."""
         rewards = self.rewards(season) if season and not season.is_backfill else []
@@ -448,6 +443,3 @@ class RunBoard(RunClans):
 
     def has_undecided_entries(self) -> bool:
         return bool(self.undecided())
-
-    def lacks_verdict(self, entry: Entry) -> bool:
-        return any(run.holds(entry) for run in self.listed("unverified", *WAITING))

@@ -97,6 +97,10 @@ class Window:
         start, end = (datetime.combine(first + timedelta(count), time(), zone).astimezone(UTC) for count in (0, days))
         return self.add(name, start, end)
 
+    def has_forgotten(self, season: Season) -> bool:
+        """The rest of a period that was ended early has its name only while it or the part before it is kept."""
+        return "." in season.id and "every" in self.rule and not (season.seals_at or self.before(season).seals_at)
+
     def before(self, season: Season) -> Season:
         return self.at(season.start - MOMENT)
 

@@ -100,9 +100,6 @@ class Session:
         self.crossing = Random(f"tyres {seed}")
         """Chooses what concerns the second run dimension."""
         self.features |= {name for name in LATE_LEVEL_FEATURES if self.crossing.random() < 0.5 and "levels" in self.features} - without
-        if self.features >= {"unverified", "level-clears"}:
-            # Not modelled: what a tyre's entry falls back to after a rejection, if a clear has taken some of its scores.
-            self.features.discard("tyres")
         self.blocking = Random(f"blocks {seed}")
         """Chooses blocks, so that they don't affect the other steps."""
         self.history = self.chance.choice(["all", "all", "all", "changes", "changes", "none"])

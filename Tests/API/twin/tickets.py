@@ -34,7 +34,7 @@ class Ticket:
     def date(self, body: Document, window: Window, now: datetime) -> datetime:
         """Checks the ticket without using it up, and returns the time of its score."""
         is_own = (self.user, self.levels) == (body["user"], levels_in(body)) and self.build in (None, body.get("build"))
-        if self.is_revoked or not is_own:
+        if self.is_revoked or not is_own or (self.season and window.has_forgotten(self.season)):
             raise RefusedError("run_invalid")
         if self.expires_at <= now or (self.season and window.is_over(self.season, now) and now >= (self.season.kept_until or now)):
             raise RefusedError("run_expired")

@@ -35,7 +35,7 @@ class Journal:
         self.history = history
         self.events: list[Event] = []
         self.closed_again: list[Document] = []
-        """The seasons without a result that a partial restore has closed once more. Their event comes twice, with one ID."""
+        """The seasons without rewards that a partial restore has closed once more. Their events come twice, with the same IDs."""
 
     def add(self, kind: str, source: Score | None = None, **data: object) -> None:
         self.events.append(Event(kind, data, self.history == "all" or (self.history == "changes" and kind != "score.kept"), source))
@@ -62,7 +62,8 @@ class Journal:
 
     def difference(self, listed: list[Document]) -> str | None:
         """Also learns the IDs, which must not change afterwards."""
-        found, repeated = defaultdict(list), {subject("season.closed", query) for query in self.closed_again}
+        found = defaultdict(list)
+        repeated = {subject(kind, query) for query in self.closed_again for kind in ("season.closed", "result.settled")}
         listed = [each for index, each in enumerate(listed)
                   if subject(each["type"], each["data"]) not in repeated or all(other["id"] != each["id"] for other in listed[:index])]
         for each in listed:

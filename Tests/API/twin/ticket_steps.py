@@ -53,7 +53,8 @@ class TicketSteps(InboxSteps, RunSteps, ContestSteps):
     def read_recording(self) -> None:
         season = self.playing.choice([None, *self.board.seasons()[-3:]])
         table, query = (season.table, season.query) if season else (self.board.all_time, {})
-        if users := [row["user"] for row in self.check("GET /top", dict, **query)["entries"] if "attachment_bytes" in row]:
+        rows = self.check("GET /top", dict, metadata="true", **query)["entries"]
+        if users := [row["user"] for row in rows if "attachment_bytes" in row and not self.has_borrowed(row)]:
             user, key = self.playing.choice(users), self.playing.choice([None, *[self.credential(self.user)] * 3])
             viewer = self.user if key else None
             expected = self.board.recording(table.entries[user], self.now, by_other=viewer not in (None, user))

@@ -90,7 +90,7 @@ class Corrections(BoardTest):
         self.node.administer("PATCH", "/projects/play/settings", {"history": "none"})
         self.addCleanup(self.node.administer, "PATCH", "/projects/play/settings", {"history": None})
         self.node.catch_up("access")
-        self.start("zero", columns=SUM)
+        self.start("nought", columns=SUM)
         self.node.catch_up("feed")
         self.node.administer("PATCH", "/projects/play/settings", {"history": "all"})
         self.node.catch_up("access")
@@ -98,7 +98,7 @@ class Corrections(BoardTest):
         self.node.catch_up("feed")
         (zero,) = self.do("GET /scores/cid")["scores"]
         self.do(f"PUT /strikes/{zero['id']}")
-        self.assertEqual((self.scores("zero", ranking="round:a"), self.scores("zero")["cid"]), ({"ann": 10, "bob": 7}, 20))
+        self.assertEqual((self.scores("nought", ranking="round:a"), self.scores("nought")["cid"]), ({"ann": 10, "bob": 7}, 20))
 
     def test_undoing_a_reranking_returns_a_corrected_player_without_the_history(self):
         self.node.administer("PATCH", "/projects/play/settings", {"history": "none"})

@@ -75,8 +75,8 @@ OUTCOMES = [
     "clan changed while a run waited", "runs shared a last instant", "limited field with late verdicts", "league with late verdicts"]
 
 LEVEL_SEEDS = range(FIRST_LEVEL_SEED, FIRST_LEVEL_SEED + 6)
-# The last one uses an attempt when a run starts.
-RUN_SEEDS = [*range(FIRST_RUN_SEED, FIRST_RUN_SEED + 8), FIRST_RUN_SEED + 12]
+# Of the last two, one uses an attempt when a run starts, and one undoes clears after days.
+RUN_SEEDS = [*range(FIRST_RUN_SEED, FIRST_RUN_SEED + 8), FIRST_RUN_SEED + 12, FIRST_RUN_SEED + 19]
 # Without these, a seed has the history for which it was chosen.
 LATER_FEATURES = {*EXTRA_FEATURES, *WINNER_FEATURES, *MANAGING_FEATURES, *TICKET_FEATURES, *LATE_LEVEL_FEATURES}
 
